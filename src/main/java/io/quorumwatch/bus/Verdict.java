@@ -51,6 +51,11 @@ public record Verdict(
         return new Topic(condition, subject);
     }
 
+    /** The number of this name in its evidence; {@code NaN} where there is none. */
+    public double number(String name) {
+        return evidence.get(name) instanceof Number number ? number.doubleValue() : Double.NaN;
+    }
+
     /** When each of what its condition counts was, the oldest first; none where it counts nothing, or says so in another way. */
     public List<Instant> times() {
         if (!(evidence.get(Figures.TIMES) instanceof List<?> times)) {

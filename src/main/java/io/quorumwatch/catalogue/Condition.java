@@ -7,6 +7,7 @@ import static io.quorumwatch.catalogue.Hold.seconds;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Verdict;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -325,6 +326,11 @@ public enum Condition {
     /** The condition's name everywhere. */
     public String key() {
         return key;
+    }
+
+    /** Whether it is the one that the verdict is about. */
+    public boolean isOf(Verdict verdict) {
+        return key.equals(verdict.condition());
     }
 
     /** Whether it is about the agent itself and not about any cluster. */

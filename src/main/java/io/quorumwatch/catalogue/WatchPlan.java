@@ -296,13 +296,9 @@ public final class WatchPlan {
         return booting == null ? BOOTS_WITHIN : booting.first();
     }
 
-    /**
-     * How long one who has not seen the cluster before must look until everything of the concern shows that is wrong: three looks, and
-     * where rounds are judged as long as a round may take to be missed.
-     */
-    public Duration tellsAfter(Concern concern) {
-        Duration looks = staleAfter.plus(terms.pollEvery());
-        return concern == Concern.ROUND ? looks.plus(terms.roundStallLimit()) : looks;
+    /** How long one who has not seen the cluster before must look at least until what is wrong shows: three looks. */
+    public Duration tellsAfter() {
+        return staleAfter.plus(terms.pollEvery());
     }
 
     private static Duration staleAfter(Duration pollEvery) {

@@ -61,7 +61,7 @@ public final class ConcernJudge {
                 .filter(verdict -> verdict.concern() == rules.concern())
                 .toList();
         own.forEach(verdict -> rules.resume(verdict, now));
-        timelines.resume(new Resumption(own, seenUntil, plan.tellsAfter(rules.concern())));
+        timelines.resume(new Resumption(own, seenUntil, plan.tellsAfter(), rules::timeToShow));
     }
 
     /** Takes a reading in; says nothing yet. */

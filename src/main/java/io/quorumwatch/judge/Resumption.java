@@ -10,25 +10,32 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What stood when the agent before this one stopped, until the new timelines have taken it up. */
 final class Resumption {
 
     /** There was none before, or nothing stood. */
-    static final Resumption NONE = new Resumption(List.of(), Instant.MIN, Duration.ZERO);
+    static final Resumption NONE = new Resumption(List.of(), Instant.MIN, Duration.ZERO, fired -> Duration.ZERO);
 
     private final Map<Topic, Verdict> standing = new HashMap<>(0);
     private final Instant seenUntil;
     private final Duration tellsAfter;
+    private final Function<Verdict, Duration> timeToShow;
     private @Nullable Instant tellsFrom;
 
     /**
      * @param before what that agent said last; only what was true then matters here
      * @param seenUntil when that agent looked last
      * @param tellsAfter how long this one must look before a condition that it does not see is known to be over
+     * @param timeToShow how much longer for one that fired, see {@link Rules#timeToShow}
      */
-    Resumption(Collection<Verdict> before, Instant seenUntil, Duration tellsAfter) {
+    Resumption(
+            Collection<Verdict> before,
+            Instant seenUntil,
+            Duration tellsAfter,
+            Function<Verdict, Duration> timeToShow) {
         for (Verdict verdict : before) {
             if (verdict.state() != VerdictState.OK && verdict.state() != VerdictState.UNKNOWN) {
                 standing.put(verdict.topic(), verdict);
@@ -36,6 +43,7 @@ final class Resumption {
         }
         this.seenUntil = seenUntil;
         this.tellsAfter = tellsAfter;
+        this.timeToShow = timeToShow;
     }
 
     /** The subject is named for the first time. */
@@ -49,7 +57,8 @@ final class Resumption {
         }
         Verdict before = standing.remove(new Topic(condition.key(), subject));
         if (before != null) {
-            timeline.resume(before, now, seenUntil, tellsFrom);
+            Duration longer = before.firing() ? timeToShow.apply(before) : Duration.ZERO;
+            timeline.resume(before, now, seenUntil, tellsFrom.plus(longer));
         }
     }
 

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 
@@ -46,6 +47,14 @@ public interface Rules {
      * @param now what is said to have been later was said by another clock
      */
     default void resume(Verdict before, Instant now) {}
+
+    /**
+     * How long rules that know nothing need, beyond their first looks, to find true what fired for an agent before this one. Until then
+     * it is not over because they do not find it.
+     */
+    default Duration timeToShow(Verdict fired) {
+        return Duration.ZERO;
+    }
 
     /**
      * The cluster is judged by this plan from now on, which differs from the one before in members and holds only, and in what follows from

@@ -89,10 +89,8 @@ class ResumptionTest {
         scene.expectFiring(Condition.ROUND_STALL, Severity.PAGE);
         Instant since = scene.verdict(Condition.ROUND_STALL).since();
         scene.agentRestartsWithItsJournal(Duration.ofSeconds(2));
-        int before = scene.said(Condition.ROUND_STALL).size();
         scene.run(40);
-        assertThat(scene.said(Condition.ROUND_STALL)
-                        .subList(before, scene.said(Condition.ROUND_STALL).size()))
+        assertThat(scene.saidSinceRestart(Condition.ROUND_STALL, null))
                 .extracting(Verdict::state)
                 .doesNotContain(VerdictState.OK);
         scene.expectFiring(Condition.ROUND_STALL, Severity.PAGE);

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
@@ -50,6 +51,7 @@ public final class Scene {
     private final Duration pollEvery;
     private final WatchPlan plan;
     private JudgePanel panel;
+    private int saidBeforeRestart;
     private Instant now = BEGIN;
 
     /** What one member does. */
@@ -296,6 +298,7 @@ public final class Scene {
     public void agentRestarts() {
         panel = new JudgePanel(plan);
         standing.clear();
+        saidBeforeRestart = said.size();
     }
 
     /** The agent is started anew after so long, with its journal. */
@@ -453,6 +456,15 @@ public final class Scene {
     public List<Verdict> said(Condition condition) {
         return said.stream()
                 .filter(verdict -> verdict.condition().equals(condition.key()))
+                .toList();
+    }
+
+    /** What the agent that was started last has said of the condition for the subject. */
+    public List<Verdict> saidSinceRestart(Condition condition, @Nullable String subject) {
+        Topic topic = new Topic(condition.key(), subject);
+        return said.stream()
+                .skip(saidBeforeRestart)
+                .filter(verdict -> verdict.topic().equals(topic))
                 .toList();
     }
 

@@ -56,7 +56,7 @@ public final class BondRules implements Rules {
 
     @Override
     public void resume(Verdict before, Instant now) {
-        if (before.condition().equals(BOND_FLAPPING.key()) && before.subject() != null) {
+        if (BOND_FLAPPING.isOf(before) && before.subject() != null) {
             losses.resume(before.subject(), before.timesUntil(now));
         }
     }

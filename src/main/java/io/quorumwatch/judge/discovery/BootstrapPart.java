@@ -29,7 +29,7 @@ final class BootstrapPart {
     static final Duration SAME_START = Duration.ofSeconds(15);
 
     /** How long finding the first peer may take after a start (design, section 8). */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** How long a swarm may be empty (facts/mosaik.md 5.3). */
     private static final Duration LONELY = Duration.ofSeconds(60);

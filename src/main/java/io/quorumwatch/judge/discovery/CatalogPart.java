@@ -60,8 +60,7 @@ final class CatalogPart {
 
     /** What was usual for an agent before this one is usual still: a shift during its restart is a shift. */
     void resume(Verdict before) {
-        if (before.condition().equals(CATALOG_SHIFT.key())
-                && before.evidence().get(USUAL_SIZE) instanceof Number known) {
+        if (CATALOG_SHIFT.isOf(before) && before.evidence().get(USUAL_SIZE) instanceof Number known) {
             usual = known.doubleValue();
         }
     }

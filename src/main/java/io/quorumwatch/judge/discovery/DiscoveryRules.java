@@ -1,6 +1,7 @@
 package io.quorumwatch.judge.discovery;
 
 import static io.quorumwatch.catalogue.Condition.CLIENTS_MISSING;
+import static io.quorumwatch.catalogue.Condition.DISCOVERY_SLOW;
 import static io.quorumwatch.catalogue.Condition.SERVER_REGISTRY_INCOMPLETE;
 
 import io.quorumwatch.bus.Concern;
@@ -12,6 +13,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.Rules;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 
@@ -47,6 +49,11 @@ public final class DiscoveryRules implements Rules {
     @Override
     public void resume(Verdict before, Instant now) {
         catalog.resume(before);
+    }
+
+    @Override
+    public Duration timeToShow(Verdict fired) {
+        return DISCOVERY_SLOW.isOf(fired) ? BootstrapPart.PATIENCE : Duration.ZERO;
     }
 
     @Override

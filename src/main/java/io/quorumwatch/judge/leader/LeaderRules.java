@@ -53,7 +53,7 @@ public final class LeaderRules implements Rules {
 
     @Override
     public void resume(Verdict before, Instant now) {
-        if (before.condition().equals(LEADER_CHURN.key())) {
+        if (LEADER_CHURN.isOf(before)) {
             changes.resume(before.timesUntil(now));
         }
     }
@@ -61,6 +61,12 @@ public final class LeaderRules implements Rules {
     @Override
     public Concern concern() {
         return Concern.LEADER;
+    }
+
+    @Override
+    public Duration timeToShow(Verdict fired) {
+        Duration counting = plan.terms().electionTimeout().multipliedBy((long) plan.limit(Limit.FRUITLESS_ELECTIONS));
+        return ELECTION_FRUITLESS.isOf(fired) ? counting.plus(fruitlessAfter) : Duration.ZERO;
     }
 
     @Override

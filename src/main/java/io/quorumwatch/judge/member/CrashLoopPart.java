@@ -59,7 +59,7 @@ final class CrashLoopPart {
     }
 
     void resume(Verdict before, Instant now) {
-        if (before.condition().equals(CRASH_LOOP.key()) && before.subject() != null) {
+        if (CRASH_LOOP.isOf(before) && before.subject() != null) {
             ledger(before.subject()).resume(before.timesUntil(now));
         }
     }

@@ -2,6 +2,8 @@ package io.quorumwatch.judge.member;
 
 import static io.quorumwatch.catalogue.Condition.MEMBER_BOOTING;
 import static io.quorumwatch.catalogue.Condition.MEMBER_HUNG;
+import static io.quorumwatch.catalogue.Condition.RESOURCES_OUTSIDE_BASELINE;
+import static io.quorumwatch.catalogue.Condition.TRAFFIC_OUTSIDE_BASELINE;
 
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
@@ -90,6 +92,14 @@ public final class MemberRules implements Rules {
     @Override
     public Concern concern() {
         return Concern.MEMBER;
+    }
+
+    @Override
+    public Duration timeToShow(Verdict fired) {
+        if (RESOURCES_OUTSIDE_BASELINE.isOf(fired)) {
+            return ResourcePart.WINDOW;
+        }
+        return TRAFFIC_OUTSIDE_BASELINE.isOf(fired) ? traffic.window() : Duration.ZERO;
     }
 
     @Override

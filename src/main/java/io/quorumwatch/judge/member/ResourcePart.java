@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResourcePart {
 
-    private static final Duration WINDOW = Duration.ofSeconds(60);
+    static final Duration WINDOW = Duration.ofSeconds(60);
     private static final double MEGABYTE = 1e6;
 
     private final Map<String, Baseline> baselines;

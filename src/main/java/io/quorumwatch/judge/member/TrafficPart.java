@@ -51,6 +51,11 @@ final class TrafficPart {
     /** What the documents say of one round, in bytes. */
     private record Formula(double in, double out) {}
 
+    /** Over how long bytes are counted. */
+    Duration window() {
+        return window;
+    }
+
     void change(WatchPlan changed, Set<String> members) {
         plan = changed;
         traffic.keySet().retainAll(members);

@@ -2,12 +2,14 @@ package io.quorumwatch.judge.raft;
 
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.Rules;
 import io.quorumwatch.time.Instants;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +35,10 @@ public final class RaftRules implements Rules {
 
         void change(WatchPlan plan, Set<String> members);
 
+        default Duration timeToShow(Verdict fired) {
+            return Duration.ZERO;
+        }
+
         default void read(ClusterView view, MemberView member, MemberReading reading) {}
 
         void assess(Instant now, ClusterView view, Findings findings);
@@ -51,6 +57,14 @@ public final class RaftRules implements Rules {
     public void change(WatchPlan plan, Set<String> members) {
         commits.keepOnly(members);
         parts.forEach(part -> part.change(plan, members));
+    }
+
+    @Override
+    public Duration timeToShow(Verdict fired) {
+        return parts.stream()
+                .map(part -> part.timeToShow(fired))
+                .max(Duration::compareTo)
+                .orElseThrow();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
@@ -61,6 +62,11 @@ final class RewritePart implements RaftRules.Part {
         plan = changed;
         falls.keySet().retainAll(members);
         last.keySet().retainAll(members);
+    }
+
+    @Override
+    public Duration timeToShow(Verdict fired) {
+        return HISTORY_REWRITTEN.isOf(fired) ? plan.terms().electionTimeout() : Duration.ZERO;
     }
 
     @Override

@@ -6,6 +6,7 @@ import static io.quorumwatch.catalogue.Condition.COMMIT_FROZEN;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -47,6 +48,12 @@ final class StandstillPart implements RaftRules.Part {
         plan = changed;
         stuckSince.keySet().retainAll(members);
         leaderIndexAtStart.keySet().retainAll(members);
+    }
+
+    @Override
+    public Duration timeToShow(Verdict fired) {
+        Timing timing = plan.timing(COMMIT_FROZEN);
+        return timing != null && COMMIT_FROZEN.isOf(fired) ? timing.first() : Duration.ZERO;
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attendance {
 
-    private static final Duration GOSSIP_CYCLE = Duration.ofSeconds(15);
+    static final Duration GOSSIP_CYCLE = Duration.ofSeconds(15);
 
     private double participants = Double.NaN;
     private int emptyRounds;

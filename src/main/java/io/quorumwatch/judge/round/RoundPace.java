@@ -47,6 +47,16 @@ final class RoundPace {
         return sum.compareTo(limit.multipliedBy(intervals.size()).plus(misread.multipliedBy(2))) > 0;
     }
 
+    /**
+     * How long it takes from nothing to count so many slow rounds, also if they have become twice as slow.
+     *
+     * @param intervalSeconds how far apart they were; {@code NaN} where that is not known
+     */
+    Duration timeToCount(double rounds, double intervalSeconds) {
+        double millis = intervalSeconds > 0 ? Math.min(2000 * intervalSeconds, stall.toMillis()) : stall.toMillis();
+        return Duration.ofMillis((long) ((ENOUGH + rounds) * millis));
+    }
+
     /** For how many rounds in a row the percentile has been too long. */
     int slowRounds() {
         return slowRounds;

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
@@ -21,6 +22,7 @@ import io.quorumwatch.judge.Rules;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * still proves a stall, because every round is committed; one that moves proves nothing, so then the answer is unknown.
  */
 public final class RoundRules implements Rules {
+
+    private static final String PERCENTILE = "interval_p95_seconds";
 
     private WatchPlan plan;
     private final KnownRounds rounds;
@@ -82,6 +86,15 @@ public final class RoundRules implements Rules {
     @Override
     public Concern concern() {
         return Concern.ROUND;
+    }
+
+    @Override
+    public Duration timeToShow(Verdict fired) {
+        if (ROUND_SLOW.isOf(fired)) {
+            return pace.timeToCount(plan.limit(Limit.SLOW_ROUNDS), fired.number(PERCENTILE));
+        }
+        Duration stall = plan.terms().roundStallLimit();
+        return PARTICIPANTS_ZERO.isOf(fired) ? Collections.max(List.of(stall, Attendance.GOSSIP_CYCLE)) : stall;
     }
 
     @Override
@@ -239,8 +252,7 @@ public final class RoundRules implements Rules {
                 .seconds("stalls_after_seconds", plan.terms().roundStallLimit());
         Duration interval = rounds.interval();
         if (interval != null) {
-            evidence = evidence.seconds(Figures.INTERVAL_SECONDS, interval)
-                    .seconds("interval_p95_seconds", pace.percentile());
+            evidence = evidence.seconds(Figures.INTERVAL_SECONDS, interval).seconds(PERCENTILE, pace.percentile());
         }
         rounds.describe(evidence, now);
         steps.describe(evidence, rounds.heard(committee, now, true), rounds.heard(committee, now, false));
