@@ -29,6 +29,12 @@ public final class Figures {
      */
     public static final String TIMES = "times";
 
+    /**
+     * Of a condition that was shown once and stands for a time, such as {@code escalation}: when it is over at the latest unless it is
+     * shown again, RFC 3339.
+     */
+    public static final String STANDS_UNTIL = "stands_until";
+
     /** {@code quorum-margin}: how many more members may fail before the majority is lost, a whole number; 0 too when it is. */
     public static final String FAILURE_TOLERANCE = "failure_tolerance";
 

@@ -2,6 +2,7 @@ package io.quorumwatch.bus;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,13 +57,30 @@ public record Verdict(
         return evidence.get(name) instanceof Number number ? number.doubleValue() : Double.NaN;
     }
 
+    /** The time of this name in its evidence; null where there is none. */
+    public @Nullable Instant time(String name) {
+        return RoundFigures.time(evidence.get(name));
+    }
+
+    /** The text of this name in its evidence; null where there is none. */
+    public @Nullable String text(String name) {
+        return evidence.get(name) instanceof String text ? text : null;
+    }
+
+    /** The texts of this name in its evidence; empty where there are none. */
+    public List<String> texts(String name) {
+        return evidence.get(name) instanceof Collection<?> texts
+                ? texts.stream().map(Objects::toString).toList()
+                : List.of();
+    }
+
     /** When each of what its condition counts was, the oldest first; none where it counts nothing, or says so in another way. */
     public List<Instant> times() {
-        if (!(evidence.get(Figures.TIMES) instanceof List<?> times)) {
-            return List.of();
-        }
+        List<String> times = texts(Figures.TIMES);
         try {
-            return times.stream().map(time -> Instant.parse(time.toString())).toList();
+            return times.isEmpty()
+                    ? List.of()
+                    : times.stream().map(Instant::parse).toList();
         } catch (DateTimeException otherWay) {
             return List.of();
         }

@@ -14,6 +14,12 @@ public final class RefusedAttempts {
     private Instant lastAt = Instant.MIN;
     private int count;
 
+    /** Counts on from so many, the last of which was at that time. */
+    public void resume(int counted, Instant at) {
+        count = counted;
+        lastAt = at;
+    }
+
     /** A line of this time tells of a refusal. */
     public void add(Instant at) {
         if (count == 0 || Duration.between(lastAt, at).abs().compareTo(ONE_ATTEMPT) > 0) {

@@ -50,7 +50,7 @@ final class UnknownCause {
             }
             if (Symptoms.ROUNDS.contains(Condition.ofKey(verdict.condition()))
                     && verdict.evidence().get("waiting_for") instanceof String step) {
-                late = late(verdict);
+                late = verdict.texts("late_members");
                 found.add("the last round waits for: " + step + (late.isEmpty() ? "" : " of " + Fact.list(late)));
             }
         }
@@ -118,13 +118,5 @@ final class UnknownCause {
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
-    }
-
-    private static List<String> late(Verdict verdict) {
-        List<String> late = new ArrayList<>();
-        if (verdict.evidence().get("late_members") instanceof Iterable<?> members) {
-            members.forEach(member -> late.add(Objects.toString(member)));
-        }
-        return late;
     }
 }

@@ -28,9 +28,7 @@ public record CommitteeShape(boolean known, @Nullable String fragments, List<Str
         if (partition == null) {
             return new CommitteeShape(false, null, List.of());
         }
-        List<String> edges = partition.evidence().get("missing_edges") instanceof Collection<?> missing
-                ? missing.stream().map(Objects::toString).toList()
-                : List.of();
+        List<String> edges = partition.texts("missing_edges");
         return new CommitteeShape(partition.state() != VerdictState.UNKNOWN, fragments(partition.evidence()), edges);
     }
 

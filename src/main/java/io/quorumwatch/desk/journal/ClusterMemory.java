@@ -1,8 +1,10 @@
 package io.quorumwatch.desk.journal;
 
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -51,7 +53,7 @@ public record ClusterMemory(
         return open == null && standing.isEmpty();
     }
 
-    /** Whether one who goes on from here goes on from the other likewise: the same stands since the same time, as loudly, and counts the same. */
+    /** Whether one who goes on from here goes on from the other likewise: the same stands from and until the same time, as loudly, and counts the same. */
     public boolean isAsGoodAs(ClusterMemory other) {
         return Objects.equals(id(open), id(other.open))
                 && addresses.equals(other.addresses)
@@ -63,6 +65,15 @@ public record ClusterMemory(
         return incident == null ? null : incident.id();
     }
 
+    /** To a minute: each line of a log may put the end off, and is not worth a record. */
+    private static boolean endsAlike(Verdict one, Verdict other) {
+        Instant end = one.time(Figures.STANDS_UNTIL);
+        Instant otherEnd = other.time(Figures.STANDS_UNTIL);
+        return end == null || otherEnd == null
+                ? Objects.equals(end, otherEnd)
+                : Duration.between(end, otherEnd).abs().toMinutes() == 0;
+    }
+
     private boolean sameStands(List<Verdict> others) {
         for (int i = 0; i < others.size(); i++) {
             Verdict one = standing.get(i);
@@ -71,7 +82,8 @@ public record ClusterMemory(
                     || one.state() != other.state()
                     || one.severity() != other.severity()
                     || !one.since().equals(other.since())
-                    || !one.countsAs(other)) {
+                    || !one.countsAs(other)
+                    || !endsAlike(one, other)) {
                 return false;
             }
         }

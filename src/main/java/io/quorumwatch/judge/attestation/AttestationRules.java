@@ -3,6 +3,7 @@ package io.quorumwatch.judge.attestation;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
@@ -20,6 +21,11 @@ public final class AttestationRules implements Rules {
     public AttestationRules(WatchPlan plan) {
         expiry = new ExpiryPart(plan);
         refusal = new RefusalPart(plan);
+    }
+
+    @Override
+    public void resume(Verdict before, Instant now) {
+        refusal.resume(before, now);
     }
 
     @Override

@@ -3,14 +3,15 @@ package io.quorumwatch.judge.attestation;
 import static io.quorumwatch.catalogue.Condition.ATTESTATION_REFUSED;
 
 import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
-import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.StartLines;
@@ -21,8 +22,8 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,13 @@ final class RefusalPart {
 
     RefusalPart(WatchPlan plan) {
         this.plan = plan;
+    }
+
+    void resume(Verdict before, Instant now) {
+        Refusals left = ATTESTATION_REFUSED.isOf(before) ? Refusals.leftIn(before, now) : null;
+        if (left != null && before.subject() != null) {
+            refused.put(before.subject(), left);
+        }
     }
 
     void change(WatchPlan changed, Set<String> members) {
@@ -158,17 +166,14 @@ final class RefusalPart {
 
     private void assess(MemberView member, Refusals known, Findings findings) {
         String cause = cause(member, known);
-        Supplier<Map<String, Object>> evidence = () -> new Evidence()
-                .with("first_at", known.firstAt())
-                .with("last_at", known.lastAt())
-                .number("attempts", known.attempts())
-                .number("lines", known.lines())
-                .with("by", List.copyOf(known.refusers()))
-                .with("cause", cause)
+        Supplier<Map<String, Object>> evidence = () -> known.evidence(cause)
                 .with("expires_at", ExpiryPart.expiry(member))
-                .with("line", known.lastLine())
+                .with(Figures.STANDS_UNTIL, known.lastAt().plus(CALM))
                 .get();
-        if (known.attempts() >= plan.limit(Limit.REFUSAL_BURSTS)) {
+        if (known.formerCause() != null && member.hasPage() && !member.looked()) {
+            // It may have got its bonds back while no agent looked.
+            findings.reportUnknown(ATTESTATION_REFUSED, member.name(), UnknownReason.NOT_LOOKED_YET, evidence);
+        } else if (known.attempts() >= plan.limit(Limit.REFUSAL_BURSTS)) {
             findings.reportTrue(ATTESTATION_REFUSED, member.name(), known.firstAt(), evidence);
         } else {
             findings.reportFalse(ATTESTATION_REFUSED, member.name(), evidence);
@@ -192,7 +197,7 @@ final class RefusalPart {
         if (tooEarly || hinted(member, known, EventKind.CLOCK_OFF)) {
             return "clock-skew";
         }
-        return saidExpired ? "expired" : "unknown";
+        return saidExpired ? "expired" : Objects.requireNonNullElse(known.formerCause(), "unknown");
     }
 
     private boolean hinted(MemberView member, Refusals known, EventKind kind) {

@@ -2,10 +2,13 @@ package io.quorumwatch.judge.attestation;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.RefusedAttempts;
+import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,24 @@ final class Refusals {
     private final RefusedAttempts attempts = new RefusedAttempts();
     private long lines;
     private @Nullable String lastLine;
+    private @Nullable String formerCause;
+
+    /** Those whose {@link #evidence} an agent before this one has left; null where there are none, or they are of another clock. */
+    static @Nullable Refusals leftIn(Verdict before, Instant now) {
+        Instant lastAt = before.time("last_at");
+        if (lastAt == null || lastAt.isAfter(now)) {
+            return null;
+        }
+        Refusals left = new Refusals();
+        left.firstAt = before.since();
+        left.lastAt = lastAt;
+        left.attempts.resume((int) before.number("attempts"), lastAt);
+        left.lines = (long) before.number("lines");
+        left.refusers.addAll(before.texts("by"));
+        left.formerCause = before.text("cause");
+        left.lastLine = before.text("line");
+        return left;
+    }
 
     /**
      * @param by who refused it, null when the line does not say
@@ -56,17 +77,20 @@ final class Refusals {
         return attempts.count();
     }
 
-    /** Lines about them. */
-    long lines() {
-        return lines;
-    }
-
-    Set<String> refusers() {
-        return refusers;
-    }
-
+    /** What an agent before this one had found their cause to be; null when all of them were told to this one. */
     @Nullable
-    String lastLine() {
-        return lastLine;
+    String formerCause() {
+        return formerCause;
+    }
+
+    Evidence evidence(String cause) {
+        return new Evidence()
+                .with("first_at", firstAt)
+                .with("last_at", lastAt)
+                .number("attempts", attempts())
+                .number("lines", lines)
+                .with("by", List.copyOf(refusers))
+                .with("cause", cause)
+                .with("line", lastLine);
     }
 }

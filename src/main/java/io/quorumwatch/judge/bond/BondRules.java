@@ -23,6 +23,7 @@ import io.quorumwatch.judge.MemberView.Sight;
 import io.quorumwatch.judge.Rules;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,10 +32,13 @@ import java.util.function.Supplier;
 /** Missing bonds, partitions, flapping, and what is left of the majority. */
 public final class BondRules implements Rules {
 
+    private static final String ASTRAY = "not_joined_members";
+
     private WatchPlan plan;
     private final SettledBonds settled = new SettledBonds();
     private final BondLosses losses = new BondLosses();
     private final PageTimes times = new PageTimes();
+    private final Set<String> astrayBefore = new HashSet<>();
     private Instant nextSettled = Instant.MAX;
 
     /** How many more may fail as it was found last, and how often that has changed. */
@@ -52,10 +56,12 @@ public final class BondRules implements Rules {
         losses.keepOnly(members);
         settled.keepOnly(members);
         times.keepOnly(members);
+        astrayBefore.retainAll(members);
     }
 
     @Override
     public void resume(Verdict before, Instant now) {
+        astrayBefore.addAll(before.texts(ASTRAY));
         if (BOND_FLAPPING.isOf(before) && before.subject() != null) {
             losses.resume(before.subject(), before.timesUntil(now));
         }
@@ -73,6 +79,9 @@ public final class BondRules implements Rules {
             return;
         }
         Instant now = reading.answeredAt();
+        if (member.joined(now)) {
+            astrayBefore.remove(member.name());
+        }
         losses.read(view, member, reading);
         settled.read(view, member, now);
         times.read(view, member, reading, now);
@@ -81,7 +90,7 @@ public final class BondRules implements Rules {
 
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
-        BondShape shape = new BondShape(view, times, now);
+        BondShape shape = new BondShape(view, times, astrayBefore, now);
         HiddenMembers hidden = new HiddenMembers(view, now, shape);
         for (MemberView member : view.committee()) {
             assessMember(now, member, shape, hidden, findings);
@@ -174,7 +183,7 @@ public final class BondRules implements Rules {
         if (!view.allLooked()) {
             return UnknownReason.NOT_LOOKED_YET;
         }
-        return shape.booting() + shape.astray() > shape.unseen()
+        return shape.booting() + shape.astray().size() > shape.unseen()
                 ? UnknownReason.BOOTING
                 : UnknownReason.MAJORITY_UNSEEN;
     }
@@ -193,7 +202,10 @@ public final class BondRules implements Rules {
                 .number(Figures.FAILURE_TOLERANCE, tolerance)
                 .number("gone", shape.gone())
                 .number("unseen", shape.unseen())
-                .number("not_joined", shape.astray() == 0 ? Double.NaN : shape.astray())
+                .number(
+                        "not_joined",
+                        shape.astray().isEmpty() ? Double.NaN : shape.astray().size())
+                .with(ASTRAY, shape.astray().isEmpty() ? null : List.copyOf(shape.astray()))
                 .get();
         boolean tooManyGone = shape.left() < majority;
         boolean acts = view.majorityActs(now);

@@ -41,33 +41,45 @@ final class BondShape {
     private final int gone;
     private final int unseen;
     private final int booting;
-    private final int astray;
+    private final Set<String> astrayBefore;
+    private final List<String> astray = new ArrayList<>();
     private final boolean byPeer;
     private final boolean known;
 
-    /** The picture of the whole committee. */
-    BondShape(ClusterView view, PageTimes times, Instant now) {
-        this(view, view.committee(), view.committeeSize(), times, now);
+    /**
+     * The picture of the whole committee.
+     *
+     * @param astrayBefore who was {@link #astray} for an agent before this one, and has not joined since
+     */
+    BondShape(ClusterView view, PageTimes times, Set<String> astrayBefore, Instant now) {
+        this(view, view.committee(), view.committeeSize(), times, astrayBefore, now);
     }
 
-    private BondShape(ClusterView view, List<MemberView> members, int size, PageTimes times, Instant now) {
+    private BondShape(
+            ClusterView view,
+            List<MemberView> members,
+            int size,
+            PageTimes times,
+            Set<String> astrayBefore,
+            Instant now) {
         this.view = view;
         this.times = times;
+        this.astrayBefore = astrayBefore;
         this.now = now;
         this.members = members;
         this.size = size;
         int away = 0;
         int hidden = size - members.size();
         int waiting = 0;
-        int lost = 0;
         for (MemberView member : members) {
             Sight sight = member.sight(now);
             if (member.joined(now)) {
                 joined.add(member);
             } else if (isGone(member)) {
                 away++;
-            } else if (member.hasLeftFor(view.plan().bootsWithin(), now)) {
-                lost++;
+            } else if (member.hasLeftFor(view.plan().bootsWithin(), now)
+                    || (sight == Sight.SEEN && astrayBefore.contains(member.name()))) {
+                astray.add(member.name());
             } else if (sight == Sight.SEEN) {
                 waiting++;
             } else {
@@ -78,7 +90,6 @@ final class BondShape {
         this.gone = away - there;
         this.unseen = Math.max(0, hidden) + there;
         this.booting = waiting;
-        this.astray = lost;
         this.bonds = new JoinedBonds(view, joined, times);
         this.byPeer = joined.size() > 1 && bonds.everyLinkKnown();
         this.known =
@@ -94,7 +105,9 @@ final class BondShape {
                 voters.add(member);
             }
         }
-        return voters.size() == committee.size() ? this : new BondShape(view, voters, view.votes(), times, now);
+        return voters.size() == committee.size()
+                ? this
+                : new BondShape(view, voters, view.votes(), times, astrayBefore, now);
     }
 
     /** How many members there are to be, seen or not. */
@@ -119,7 +132,7 @@ final class BondShape {
 
     /** Members that may make a majority yet; there may be more than there are votes while some are replaced. */
     int left() {
-        return Math.max(size, members.size()) - gone - astray;
+        return Math.max(size, members.size()) - gone - astray.size();
     }
 
     /** Members of which nothing is known, those that nobody configured included. */
@@ -133,7 +146,7 @@ final class BondShape {
     }
 
     /** Members that answer, and have not come back to their group in the time that a start may take. */
-    int astray() {
+    List<String> astray() {
         return astray;
     }
 

@@ -6,27 +6,21 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
-import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.Rules;
 import io.quorumwatch.time.Instants;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** Whether a member's log has said something within the last half hour that must be handed on. */
 public final class EscalationRules implements Rules {
-
-    /** How long a fact stands after it was last told: read, however long before it may have been written. */
-    static final Duration LATCH = Duration.ofMinutes(30);
 
     private int committeeSize;
     private final Set<String> followed = new HashSet<>();
@@ -36,29 +30,11 @@ public final class EscalationRules implements Rules {
         committeeSize = plan.terms().committeeSize();
     }
 
-    /** What one member's log has said since it was last calm for the whole latch; its size does not grow with the lines. */
-    private static final class Suspicion {
-        private final Set<EventKind> kinds = EnumSet.noneOf(EventKind.class);
-        private final LogEvent first;
-        private LogEvent last;
-        private Instant over = Instant.MIN;
-        private long count;
-
-        private Suspicion(LogEvent first) {
-            this.first = first;
-            this.last = first;
-        }
-
-        /** Whether all that it says is that records hold so many servers. */
-        private boolean isOnlyOfServers(int servers) {
-            return kinds.equals(EnumSet.of(EventKind.ROUND_FINALIZED)) && last.number("servers") == servers;
-        }
-
-        private void add(LogEvent event) {
-            kinds.add(event.kind());
-            last = event.at().isBefore(last.at()) ? last : event;
-            over = Instants.later(over, event.readAt().plus(LATCH));
-            count++;
+    @Override
+    public void resume(Verdict before, Instant now) {
+        Suspicion left = Suspicion.leftIn(before, now);
+        if (left != null && before.subject() != null && !left.isOnlyOfServers(committeeSize)) {
+            suspicions.put(before.subject(), left);
         }
     }
 
@@ -90,11 +66,11 @@ public final class EscalationRules implements Rules {
         followed.add(event.member());
         if (mustBeHandedOn(event)) {
             Suspicion known = suspicions.get(event.member());
-            if (known == null || !event.readAt().isBefore(known.over)) {
-                known = new Suspicion(event);
-                suspicions.put(event.member(), known);
+            if (known == null || !event.readAt().isBefore(known.until())) {
+                suspicions.put(event.member(), new Suspicion(event));
+            } else {
+                known.add(event);
             }
-            known.add(event);
         }
     }
 
@@ -113,8 +89,9 @@ public final class EscalationRules implements Rules {
     public void assess(Instant now, ClusterView view, Findings findings) {
         for (MemberView member : view.members()) {
             Suspicion suspicion = suspicions.get(member.name());
-            if (suspicion != null && now.isBefore(suspicion.over)) {
-                findings.reportTrue(ESCALATION, member.name(), suspicion.first.at(), evidence(suspicion));
+            if (suspicion != null && now.isBefore(suspicion.until())) {
+                findings.reportTrue(
+                        ESCALATION, member.name(), suspicion.firstAt(), () -> suspicion.evidence(committeeSize));
             } else if (followed.contains(member.name())) {
                 findings.reportFalse(ESCALATION, member.name(), Map::of);
             } else {
@@ -123,25 +100,11 @@ public final class EscalationRules implements Rules {
         }
     }
 
-    private Supplier<Map<String, Object>> evidence(Suspicion suspicion) {
-        LogEvent last = suspicion.last;
-        return () -> new Evidence()
-                .with("kind", last.kind().word())
-                .with("kinds", suspicion.kinds.stream().map(EventKind::word).toList())
-                .with("line", last.line())
-                .number("count", suspicion.count)
-                .with("first_at", suspicion.first.at())
-                .with("last_at", last.at())
-                .number("servers", last.number("servers"))
-                .with("committee_size", last.kind() == EventKind.ROUND_FINALIZED ? committeeSize : null)
-                .get();
-    }
-
     @Override
     public Instant nextDeadline(Instant now) {
         Instant next = Instant.MAX;
         for (Suspicion suspicion : suspicions.values()) {
-            next = Instants.earlierAfter(now, next, suspicion.over);
+            next = Instants.earlierAfter(now, next, suspicion.until());
         }
         return next;
     }

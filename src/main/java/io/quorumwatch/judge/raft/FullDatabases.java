@@ -38,16 +38,21 @@ final class FullDatabases {
     /** Which entry a member had applied when its database took in a write last, or when it was seen first. */
     private final Map<String, Double> writtenAt = new HashMap<>();
 
-    /** Whose database was found full and has taken in nothing since. */
-    private final Set<String> withoutWrite = new HashSet<>();
+    /** Whose database was found full and has taken in nothing since, with where its count of writes stands. */
+    private final Map<String, Double> withoutWrite = new HashMap<>();
 
     /** Whose database was full, and has taken in writes since. */
     private final Set<String> relieved = new HashSet<>();
 
+    /** An agent before this one has found it full after so many writes, and has seen no further one. */
+    void resume(String member, double writes) {
+        withoutWrite.put(member, writes);
+    }
+
     void retain(Set<String> members) {
         fullLooks.keySet().retainAll(members);
         writtenAt.keySet().retainAll(members);
-        withoutWrite.retainAll(members);
+        withoutWrite.keySet().retainAll(members);
         relieved.retainAll(members);
     }
 
@@ -68,7 +73,7 @@ final class FullDatabases {
             }
         }
         if (signals.has(Signal.DATABASE_WRITES) && isFull(name, looks)) {
-            withoutWrite.add(name);
+            withoutWrite.put(name, signals.get(Signal.DATABASE_WRITES));
         }
     }
 
@@ -76,7 +81,8 @@ final class FullDatabases {
         double writes = reading.signals().get(Signal.DATABASE_WRITES);
         boolean begins = before == null || reading.restarted();
         double earlier = before == null || begins ? 0 : before.signals().get(Signal.DATABASE_WRITES);
-        if ((Double.isNaN(writes) || writes > earlier) && withoutWrite.remove(member)) {
+        boolean asItWasLeft = before == null && writes == writesWhenFull(member);
+        if ((Double.isNaN(writes) || writes > earlier) && !asItWasLeft && withoutWrite.remove(member) != null) {
             relieved.add(member);
         }
         if (begins || writes > earlier) {
@@ -104,11 +110,16 @@ final class FullDatabases {
 
     /** How many writes it has taken in since it was found full: none, or {@code NaN} when it is not full or does not tell. */
     double writesSinceFull(String member) {
-        return withoutWrite.contains(member) ? 0 : Double.NaN;
+        return withoutWrite.containsKey(member) ? 0 : Double.NaN;
+    }
+
+    /** How many it had taken in until then; {@code NaN} likewise. */
+    double writesWhenFull(String member) {
+        return withoutWrite.getOrDefault(member, Double.NaN);
     }
 
     /** Whether it refuses writes: it is full, or was found so and has not taken in any since. */
     boolean refuses(String member, double looks) {
-        return isFull(member, looks) || withoutWrite.contains(member);
+        return isFull(member, looks) || withoutWrite.containsKey(member);
     }
 }

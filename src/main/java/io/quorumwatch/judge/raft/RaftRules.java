@@ -35,6 +35,8 @@ public final class RaftRules implements Rules {
 
         void change(WatchPlan plan, Set<String> members);
 
+        default void resume(Verdict before, Instant now) {}
+
         default Duration timeToShow(Verdict fired) {
             return Duration.ZERO;
         }
@@ -51,6 +53,11 @@ public final class RaftRules implements Rules {
     @Override
     public Concern concern() {
         return Concern.RAFT;
+    }
+
+    @Override
+    public void resume(Verdict before, Instant now) {
+        parts.forEach(part -> part.resume(before, now));
     }
 
     @Override

@@ -13,10 +13,9 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.judge.raft.Falls.Fall;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,16 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RewritePart implements RaftRules.Part {
 
-    /** A fall is said for at least this long, also when the index is regained at once. */
-    private static final Duration LEAST = Duration.ofSeconds(15);
-
-    /** And for no longer than this, also when it is never regained. */
-    private static final Duration MOST = Duration.ofMinutes(15);
-
     private WatchPlan plan;
     private final CommitLedger commits;
-    private final Map<String, Fall> falls = new HashMap<>();
-    private final Map<String, Double> last = new HashMap<>();
+    private final Falls falls = new Falls();
     private @Nullable String leading;
     private int readingsAbove;
     private Instant aboveSince = Instant.MIN;
@@ -55,13 +47,17 @@ final class RewritePart implements RaftRules.Part {
         this.commits = commits;
     }
 
-    private record Fall(double from, double to, Instant at) {}
+    @Override
+    public void resume(Verdict before, Instant now) {
+        if (HISTORY_REWRITTEN.isOf(before)) {
+            falls.resume(before, now);
+        }
+    }
 
     @Override
     public void change(WatchPlan changed, Set<String> members) {
         plan = changed;
-        falls.keySet().retainAll(members);
-        last.keySet().retainAll(members);
+        falls.keepOnly(members);
     }
 
     @Override
@@ -74,7 +70,7 @@ final class RewritePart implements RaftRules.Part {
         if (!reading.seen()) {
             return;
         }
-        readFall(member.name(), reading);
+        falls.read(reading);
         MemberView leader = view.singleLeader(reading.answeredAt());
         if (leader == null || !leader.name().equals(leading)) {
             leading = leader == null ? null : leader.name();
@@ -101,21 +97,6 @@ final class RewritePart implements RaftRules.Part {
     private static boolean partUnknown(MemberView member) {
         Signals signals = member.signals();
         return !signals.has(Signal.LEADS) || signals.isFalse(Signal.LEADS) && signals.isFalse(Signal.HEARS_LEADER);
-    }
-
-    private void readFall(String member, MemberReading reading) {
-        double index = reading.signals().get(Signal.COMMIT_INDEX);
-        if (reading.restarted()) {
-            last.remove(member);
-            falls.remove(member);
-        }
-        if (Double.isNaN(index)) {
-            return;
-        }
-        Double before = last.put(member, index);
-        if (before != null && index < before) {
-            falls.put(member, new Fall(before, index, reading.answeredAt()));
-        }
     }
 
     private void readAbove(ClusterView view, MemberView leader, MemberReading reading) {
@@ -149,7 +130,7 @@ final class RewritePart implements RaftRules.Part {
 
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
-        Fall fall = worstFall(now);
+        Fall fall = falls.oldest(now);
         Supplier<Map<String, Object>> evidence = () -> evidence(fall);
         MemberView leader = view.singleLeader(now);
         UnknownReason hidden = Followers.hidden(now, view);
@@ -168,24 +149,8 @@ final class RewritePart implements RaftRules.Part {
         }
     }
 
-    private @Nullable Fall worstFall(Instant now) {
-        Fall worst = null;
-        for (Map.Entry<String, Fall> entry : falls.entrySet()) {
-            Fall fall = entry.getValue();
-            boolean regained = last.getOrDefault(entry.getKey(), 0.0) >= fall.from();
-            Instant end = fall.at().plus(regained ? LEAST : MOST);
-            if (now.isBefore(end) && (worst == null || fall.at().isBefore(worst.at()))) {
-                worst = fall;
-            }
-        }
-        return worst;
-    }
-
     private Map<String, Object> evidence(@Nullable Fall fall) {
-        Evidence evidence = new Evidence().with("leader", leading);
-        if (fall != null) {
-            evidence = evidence.number("fell_from", fall.from()).number("fell_to", fall.to());
-        }
+        Evidence evidence = (fall == null ? new Evidence() : fall.evidence()).with("leader", leading);
         return readingsAbove == 0
                 ? evidence.get()
                 : evidence.with("above_leader", above).get();
@@ -193,13 +158,6 @@ final class RewritePart implements RaftRules.Part {
 
     @Override
     public Instant nextDeadline(Instant now) {
-        Instant next = Instant.MAX;
-        for (Fall fall : falls.values()) {
-            for (Duration span : List.of(LEAST, MOST)) {
-                Instant end = fall.at().plus(span);
-                next = Instants.earlierAfter(now, next, end);
-            }
-        }
-        return next;
+        return falls.nextEnd(now);
     }
 }

@@ -10,6 +10,7 @@ import static io.quorumwatch.catalogue.Condition.PROPOSALS_FAILING;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class StoragePart implements RaftRules.Part {
 
     private static final Duration RATE_WINDOW = Duration.ofMinutes(1);
+    private static final String WRITES_WHEN_FULL = "writes_when_full";
 
     private WatchPlan plan;
     private final Map<String, EventWindow> failedProposals = new HashMap<>();
@@ -39,6 +41,14 @@ final class StoragePart implements RaftRules.Part {
 
     StoragePart(WatchPlan plan) {
         this.plan = plan;
+    }
+
+    @Override
+    public void resume(Verdict before, Instant now) {
+        double writes = before.number(WRITES_WHEN_FULL);
+        if (DATABASE_FULL.isOf(before) && before.subject() != null && !Double.isNaN(writes)) {
+            fullDatabases.resume(before.subject(), writes);
+        }
     }
 
     @Override
@@ -96,6 +106,7 @@ final class StoragePart implements RaftRules.Part {
                 .number("value", share)
                 .number("limit", FullDatabases.FULL)
                 .number("writes_taken", fullDatabases.writesSinceFull(member.name()))
+                .number(WRITES_WHEN_FULL, fullDatabases.writesWhenFull(member.name()))
                 .get();
         UnknownReason why = unknown(now, member, share);
         if (why != null) {

@@ -3,6 +3,7 @@ package io.quorumwatch.desk.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -131,6 +132,18 @@ class IncidentLedgerTest {
         assertThat(review()).isNull();
         committee.calms("member-lagging", "m1");
         assertThat(committee.ledger.isUrgent()).as("all is well, as before").isFalse();
+    }
+
+    @Test
+    void anEndThatIsPutOffIsWrittenDownOnceAMinute() {
+        ClusterMemory written = escalatedUntil("2026-05-01T12:30:00Z");
+        assertThat(escalatedUntil("2026-05-01T12:30:59Z").isAsGoodAs(written)).isTrue();
+        assertThat(escalatedUntil("2026-05-01T12:31:00Z").isAsGoodAs(written)).isFalse();
+    }
+
+    private ClusterMemory escalatedUntil(String end) {
+        committee.fires("escalation", "m2", Severity.PAGE, Map.of(Figures.STANDS_UNTIL, end));
+        return committee.ledger.memory(committee.now());
     }
 
     @Test
