@@ -97,6 +97,7 @@ final class Connector {
         // Whatever happens, it closes the connection and reaches the running look too. What is returned is the
         // connection itself; the one that we have only passes requests on to it.
         HttpConnection itself = connection.exceptionHandler(ignored -> {});
+        TcpKeepAlive.enable(itself);
         return new Opened(connection, request, BodyTap.of(itself));
     }
 
