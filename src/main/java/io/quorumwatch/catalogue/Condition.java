@@ -65,6 +65,12 @@ public enum Condition {
             Severity.CRITICAL,
             "two leaders both go on committing: one side's entries will be thrown away",
             "Split-brain"),
+    HISTORY_LOST(
+            Concern.RAFT,
+            seconds(10),
+            null,
+            "the cluster came back from a restart without what it had committed",
+            "etcd: lost data"),
     MEMBER_LAGGING(Concern.RAFT, AT_ONCE, seconds(30), "a member is behind its leader", "Is the committee healthy?"),
     CATCH_UP_STUCK(
             Concern.RAFT,
@@ -344,7 +350,8 @@ public enum Condition {
     /** Whether only some kinds of system know it, so that it is judged only where a profile, or the operator, switches it on. */
     boolean isParticular() {
         return switch (this) {
-            case PROPOSALS_FAILING,
+            case HISTORY_LOST,
+                    PROPOSALS_FAILING,
                     FSYNC_SLOW,
                     BACKEND_COMMIT_SLOW,
                     PEER_ROUND_TRIP_SLOW,

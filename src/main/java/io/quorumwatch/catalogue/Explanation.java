@@ -68,6 +68,10 @@ public final class Explanation {
             case HISTORY_DIVERGING ->
                 "Since two leaders parted, the committed index has moved on both sides. When they find each other "
                         + "again, what one side has committed is thrown away.";
+            case HISTORY_LOST ->
+                "After a restart the leader and a majority have committed less than they had before: they were started "
+                        + "over empty directories, or restored from a snapshot. It is said until the old index is reached, "
+                        + "for 15 minutes at most; its end does not mean that the data are back.";
             case MEMBER_LAGGING ->
                 "A member was more than {raft-lag-entries} entries behind its leader in {raft-readings} readings in "
                         + "a row, corrected for the time between the looks. It pages when the distance grows.";

@@ -18,6 +18,7 @@ public final class SignalNeeds {
                 Condition.LEADER_CHURN,
                 Condition.HISTORY_DIVERGING,
                 Condition.HISTORY_REWRITTEN,
+                Condition.HISTORY_LOST,
                 Condition.MEMBER_LAGGING);
         needed(Signal.ELECTIONS, Condition.ELECTION_FRUITLESS);
         needed(
@@ -38,6 +39,7 @@ public final class SignalNeeds {
                 Signal.COMMIT_INDEX,
                 Condition.HISTORY_DIVERGING,
                 Condition.HISTORY_REWRITTEN,
+                Condition.HISTORY_LOST,
                 Condition.MEMBER_LAGGING,
                 Condition.CATCH_UP_STUCK,
                 Condition.COMMIT_FROZEN);

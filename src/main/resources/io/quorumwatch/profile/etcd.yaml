@@ -100,6 +100,8 @@ conditions:
   round-slow: off
   participants-zero: off
   commit-frozen: {warning: 30s}
+  # Its log is on disk, and outlasts a restart of all members.
+  history-lost: on
   # What etcd tells of its disks, its network and its quota.
   proposals-failing: on
   fsync-slow: on

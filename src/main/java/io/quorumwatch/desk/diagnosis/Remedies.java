@@ -21,6 +21,10 @@ final class Remedies {
             case ATTESTATION_EXPIRING ->
                 Steps.restart(member) + ", which fetches a new quote; with several such members, one after the other";
             case DATABASE_FULL, DATABASE_QUOTA_LOW -> Steps.makeRoom(member);
+            case HISTORY_LOST ->
+                "unless it was restored or emptied on purpose, stop whoever writes to it; on " + Steps.host(member)
+                        + ": check that --data-dir is the old one and is mounted (findmnt), and start all members over their old"
+                        + " directories; if those are gone, restore the last snapshot";
             case MEMBER_DEGRADED -> Steps.readLog(member, "degraded|behind") + "; then " + Steps.restart(member);
             case COMPONENT_AFFECTED, MEMBER_UNREADY, SYNC_BEHIND -> Steps.health(member);
             case DATA_DIVERGED -> "take " + member.name() + " out of service; then " + Steps.health(member);

@@ -58,6 +58,7 @@ final class Runbook {
             .thenComparing(Candidate::cause);
 
     private static final Comparator<Verdict> LOUDEST_FIRST = Comparator.comparing(Verdict::severity)
+            .thenComparing(Symptoms::isPlain)
             .reversed()
             .thenComparing(Verdict::since)
             .thenComparing(Verdict::condition)
@@ -93,7 +94,7 @@ final class Runbook {
         Verdict loudest = loudest(firing);
         if (ranked.isEmpty()) {
             ranked.add(UnknownCause.of(file, firing));
-        } else if (loudest != null && Symptoms.PLAIN.contains(Condition.ofKey(loudest.condition()))) {
+        } else if (loudest != null && Symptoms.isPlain(loudest)) {
             // That a node is down as well is not what has to be seen to first.
             ranked.add(0, UnknownCause.of(file, List.of(loudest)));
         } else if (loudest != null && candidates.get(0).isGuessAboutOthers()) {

@@ -2,6 +2,7 @@ package io.quorumwatch.desk.diagnosis;
 
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Topic;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -58,11 +59,12 @@ final class Symptoms {
             Condition.ATTESTATION_EXPIRING);
 
     /** What is no other fault's doing, and says itself what is wrong: it needs no search for its cause. */
-    static final Set<Condition> PLAIN = set(
+    private static final Set<Condition> PLAIN = set(
             Condition.MESSAGE_INVALID,
             Condition.CROSS_SAFETY_VIOLATED,
             Condition.MESSAGE_UNDECLARED,
             Condition.FINALITY_VIOLATED,
+            Condition.HISTORY_LOST,
             Condition.DATABASE_FULL);
 
     /** What a committee that began apart still shows when it is under one leader. */
@@ -74,6 +76,11 @@ final class Symptoms {
             Condition.BOND_MISSING);
 
     private Symptoms() {}
+
+    /** Whether it says itself what is wrong, and needs no search for its cause. */
+    static boolean isPlain(Verdict verdict) {
+        return PLAIN.contains(Condition.ofKey(verdict.condition()));
+    }
 
     /** Whether the cause that was found brings this about. What a member has by itself is no other member's doing. */
     static boolean explains(RankedCause cause, Topic shown) {

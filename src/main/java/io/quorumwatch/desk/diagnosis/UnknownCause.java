@@ -35,6 +35,8 @@ final class UnknownCause {
                     + " since " + Fact.time(verdict.since()));
             if (verdict.evidence().get("says") instanceof String complaint) {
                 found.add(verdict.subject() + " says: " + complaint);
+            } else if (Symptoms.isPlain(verdict) && !verdict.evidence().isEmpty()) {
+                found.add(Fact.inWords(verdict.evidence()));
             }
             MemberCase member = verdict.subject() == null ? null : file.member(verdict.subject());
             if (member != null && member.look().isUnusable()) {
@@ -64,7 +66,7 @@ final class UnknownCause {
                 late,
                 found,
                 List.of(),
-                firing.stream().allMatch(verdict -> Symptoms.PLAIN.contains(Condition.ofKey(verdict.condition())))
+                firing.stream().allMatch(Symptoms::isPlain)
                         ? List.of()
                         : List.of("no cause of the runbook fits what is seen"),
                 next);

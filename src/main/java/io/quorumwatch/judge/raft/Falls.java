@@ -20,7 +20,7 @@ final class Falls {
     private static final Duration LEAST = Duration.ofSeconds(15);
 
     /** And for no longer than this, also when it is never regained. */
-    private static final Duration MOST = Duration.ofMinutes(15);
+    static final Duration MOST = Duration.ofMinutes(15);
 
     private final Map<String, Fall> falls = new HashMap<>();
     private final Map<String, Double> last = new HashMap<>();

@@ -25,6 +25,7 @@ public final class RaftRules implements Rules {
                 new LagPart(plan, commits),
                 new RewritePart(plan, commits),
                 new DivergencePart(),
+                new LossPart(),
                 new StandstillPart(plan, commits),
                 new StoragePart(plan),
                 new DurabilityPart(plan, commits));

@@ -228,6 +228,22 @@ class RunbookWorkTest {
     }
 
     @Test
+    void lostDataStandBeforeAnOlderWarningWithTheirFigures() {
+        Case.of(3)
+                .refuses("m3")
+                .bonds(1, "m1", "m2")
+                .passes(10)
+                .firesFor("m3", "member-down")
+                .passes(10)
+                .fires("history-lost", null, Severity.WARNING, Map.of("leader", "m1", "commit_index_before", 311))
+                .ranking()
+                .begins(Cause.UNKNOWN, POSSIBLE)
+                .knows(Cause.UNKNOWN, "commit index before 311")
+                .advises(Cause.UNKNOWN, "--data-dir")
+                .goesOnOrBegins(Cause.MEMBER_STOPPED, VERY_LIKELY);
+    }
+
+    @Test
     void aDatabaseThatNearsItsQuotaHasTheSameRemedy() {
         Case.of(3)
                 .fires("database-quota-low", "m2", Severity.PAGE, Map.of("value", 0.97))

@@ -2,8 +2,10 @@ package io.quorumwatch.testing.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.testing.Waiting;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,6 +91,16 @@ public final class EtcdCluster implements AutoCloseable {
     /** Starts a killed member again over its data. */
     public void restart(int index) {
         processes.set(index, Optional.of(launch(index)));
+    }
+
+    /** A killed member will not find its directory again. */
+    public void takeDataAway(int index) {
+        Path data = files.path().resolve(members.get(index).name());
+        try {
+            Files.move(data, data.resolveSibling(data.getFileName() + ".away"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public void pause(int index) {

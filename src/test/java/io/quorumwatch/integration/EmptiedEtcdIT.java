@@ -1,0 +1,58 @@
+package io.quorumwatch.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.BusSubscriber;
+import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.EtcdWriter;
+import io.quorumwatch.testing.process.Eventually;
+import org.junit.jupiter.api.Test;
+
+/** A real etcd whose volume did not come back with it. */
+class EmptiedEtcdIT {
+
+    @Test
+    void anEtcdThatComesBackWithoutItsDataIsToldAndStaysInService() {
+        try (EtcdCluster etcd = EtcdCluster.start(1)) {
+            try (EtcdWriter writer = EtcdWriter.start(etcd, 50)) {
+                Eventually.passes(
+                        "some writes",
+                        Waiting.LIMIT,
+                        () -> assertThat(writer.written()).isGreaterThan(50));
+            }
+            try (AgentProcess agent = AgentProcess.run(etcd.configuration("kv"));
+                    BusSubscriber verdicts = BusSubscriber.of(agent.http(), "quorumwatch.verdict.kv")) {
+                assertThat(await(verdicts, "ok").path("evidence")).isEmpty();
+
+                etcd.kill(0);
+                etcd.takeDataAway(0);
+                etcd.restart(0);
+
+                assertThat(await(verdicts, "firing")
+                                .at("/evidence/commit_index_before")
+                                .asLong())
+                        .isGreaterThan(50);
+                Eventually.passes("health and the incident tell of it", Waiting.LIMIT, () -> {
+                    assertThat(agent.http()
+                                    .get("/health/kv")
+                                    .json()
+                                    .path("status")
+                                    .asText())
+                            .isEqualTo("affected");
+                    assertThat(agent.http().get("/api/v1/incidents").body()).contains("--data-dir");
+                });
+            }
+        }
+    }
+
+    private static JsonNode await(BusSubscriber verdicts, String state) {
+        return verdicts.await(
+                "history-lost is " + state,
+                Waiting.LIMIT,
+                said -> said.path("condition").asText().equals("history-lost")
+                        && said.path("state").asText().equals(state));
+    }
+}
