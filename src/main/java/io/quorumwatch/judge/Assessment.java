@@ -119,20 +119,7 @@ final class Assessment implements Findings {
         ConditionTimeline timeline = timelines.named(condition, subject, timing, now);
         VerdictState previous = timeline.state();
         if (finding.test(timeline) || all) {
-            Verdict verdict = new Verdict(
-                    view.plan().watched(),
-                    condition.concern(),
-                    condition.key(),
-                    subject,
-                    timeline.state(),
-                    previous,
-                    timeline.severity(),
-                    now,
-                    timeline.since(),
-                    timeline.reason(),
-                    timeline.say(evidence.get()));
-            timeline.said(verdict.evidence());
-            out.add(verdict);
+            out.add(timeline.say(view.plan().watched(), subject, previous, now, evidence.get()));
         }
     }
 }

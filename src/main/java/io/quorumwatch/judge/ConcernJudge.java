@@ -89,11 +89,21 @@ public final class ConcernJudge {
 
     /**
      * Forgets what it has seen, and judges by these rules, which have seen nothing: the times of what was seen cannot be compared with
-     * those to come. What fired stays so until it is seen to be over.
+     * those to come. What fired stays so until it is seen to be over, and is handed to them as after a restart.
      */
-    public void startOver(Rules fresh) {
+    public void startOver(Rules fresh, Instant now) {
         rules = fresh;
         view = new ClusterView(plan);
+        timelines.forEach((condition, subject, timeline) -> {
+            if (timeline.hasFired()) {
+                Verdict fired = timeline.saidAgain(plan.watched(), subject, now);
+                fresh.resume(fired, now);
+                Duration longer = fresh.timeToShow(fired);
+                if (!longer.isZero()) {
+                    timeline.showsFrom(now.plus(plan.tellsAfter()).plus(longer));
+                }
+            }
+        });
     }
 
     /**

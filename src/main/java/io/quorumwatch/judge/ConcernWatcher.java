@@ -214,7 +214,7 @@ public abstract class ConcernWatcher extends VerticleBase {
         for (JudgedCluster watched : clusters.values()) {
             watched.judge().doubt(doubt);
             if (startsOver) {
-                watched.judge().startOver(rules.apply(watched.plan()));
+                watched.judge().startOver(rules.apply(watched.plan()), wall);
             }
         }
         return wall;

@@ -80,6 +80,16 @@ final class ConditionTimeline {
         this.tellsFrom = tellsFrom;
     }
 
+    /** Its rules have begun anew, and do not find it true before that time. */
+    void showsFrom(Instant time) {
+        tellsFrom = time;
+    }
+
+    /** Whether it fires, or did and has not been seen to be over. */
+    boolean hasFired() {
+        return fired;
+    }
+
     /** The subject is named in the assessment of this number, in which these holds count. */
     void nameIn(int assessment, Timing holds) {
         namedIn = assessment;
@@ -245,18 +255,36 @@ final class ConditionTimeline {
     }
 
     /**
-     * The evidence as it is to be said: the very facts that were said last, if they are the same. What stands is repeated every few
-     * seconds for days, and whoever remembers it need not remember it anew.
+     * Its verdict, with the very facts that were said last if they are the same. What stands is repeated every few seconds for days, and
+     * whoever remembers it need not remember it anew.
      */
-    Map<String, Object> say(Map<String, Object> evidence) {
-        return evidence.equals(said) ? said : evidence;
+    Verdict say(
+            String watched,
+            @Nullable String subject,
+            VerdictState previous,
+            Instant now,
+            Map<String, Object> evidence) {
+        Verdict verdict = new Verdict(
+                watched,
+                condition.concern(),
+                condition.key(),
+                subject,
+                state,
+                previous,
+                severity,
+                now,
+                since,
+                reason,
+                evidence.equals(said) ? said : evidence);
+        if (said != verdict.evidence()) {
+            said = verdict.evidence();
+        }
+        return verdict;
     }
 
-    /** This was said, and will not change any more. */
-    void said(Map<String, Object> evidence) {
-        if (said != evidence) {
-            said = evidence;
-        }
+    /** Its verdict with the evidence that was said last. */
+    Verdict saidAgain(String watched, @Nullable String subject, Instant now) {
+        return say(watched, subject, state, now, said);
     }
 
     VerdictState state() {
@@ -265,10 +293,6 @@ final class ConditionTimeline {
 
     Severity severity() {
         return severity;
-    }
-
-    String reason() {
-        return reason;
     }
 
     Instant since() {

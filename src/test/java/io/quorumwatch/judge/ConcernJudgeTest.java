@@ -2,6 +2,8 @@ package io.quorumwatch.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
@@ -14,12 +16,14 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.judge.bond.BondRules;
+import io.quorumwatch.judge.escalation.EscalationRules;
 import io.quorumwatch.judge.member.MemberRules;
 import io.quorumwatch.judge.panel.JudgePanel;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,6 +81,52 @@ class ConcernJudgeTest {
     void aHoldThatSomebodyHasWrittenPagesForNothingThatIsNotSeen() {
         ConcernJudge paging = judgeWith(new ThresholdOverride(true, null, Duration.ofSeconds(20), null, null));
         assertThat(down(paging, 600).state()).isEqualTo(VerdictState.UNKNOWN);
+    }
+
+    @Test
+    void whatWasShownOnceOutlastsAStepOfTheClock() {
+        WatchPlan zipnet = zipnetOfOne();
+        ConcernJudge escalations = new ConcernJudge(zipnet, new EscalationRules(zipnet));
+        escalations.hear(new LogEvent("kv", "m1", "committee", BEGIN, BEGIN, EventKind.DUPLICATE_CLIENT, Map.of(), ""));
+        assertThat(escalations.judge(BEGIN)).singleElement().matches(Verdict::firing);
+
+        escalations.startOver(new EscalationRules(zipnet), BEGIN.plusSeconds(60));
+
+        assertThat(escalations.heartbeat(BEGIN.plusSeconds(120)))
+                .singleElement()
+                .matches(Verdict::firing);
+    }
+
+    @Test
+    void whatIsSlowToShowOutlastsAStepOfTheClock() {
+        WatchPlan zipnet = zipnetOfOne();
+        ConcernJudge members = new ConcernJudge(zipnet, new MemberRules(zipnet));
+        assertThat(computes(members, 0, 400)).endsWith(VerdictState.FIRING);
+
+        members.startOver(new MemberRules(zipnet), BEGIN.minusSeconds(3600));
+
+        assertThat(computes(members, -3600, 70)).containsExactly(VerdictState.UNKNOWN, VerdictState.FIRING);
+    }
+
+    private static WatchPlan zipnetOfOne() {
+        return WatchPlan.of(TestClusters.of("kv", "zipnet", Map.of(), "m1"), Set.of("committee"), Map.of());
+    }
+
+    /** What is said of the resources of a member that uses a whole core for so long. */
+    private static List<VerdictState> computes(ConcernJudge judge, int from, int seconds) {
+        List<Verdict> said = new ArrayList<>();
+        for (int second = 0; second < seconds; second++) {
+            Instant at = BEGIN.plusSeconds(from).plusSeconds(second);
+            Signals.Builder page = new Signals.Builder();
+            page.set(Signal.CPU_SECONDS, second);
+            judge.read(new MemberReading(
+                    "kv", "m1", "committee", at, at, null, false, false, page.build(), Map.of(), null, null, null));
+            said.addAll(judge.judge(at));
+        }
+        return said.stream()
+                .filter(Condition.RESOURCES_OUTSIDE_BASELINE::isOf)
+                .map(Verdict::state)
+                .toList();
     }
 
     /** One of three dies: nothing fires yet, but fewer may fail now, and that is shown. */
