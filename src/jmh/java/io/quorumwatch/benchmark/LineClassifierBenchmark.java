@@ -72,7 +72,7 @@ public class LineClassifierBenchmark {
                 .get(0);
         classifier =
                 new LineClassifier(profiles.profile(cluster.profile()).logs().lines());
-        reader = new LogReader(profiles.profile(cluster.profile()).logs(), cluster);
+        reader = new LogReader(profiles.profile(cluster.profile()).logs(), cluster, instance -> false);
         lines = lines(directory).toArray(new String[0]);
         strangers = Stream.of(lines).filter(line -> rule(line) == null).toArray(String[]::new);
         if (strangers.length == 0 || strangers.length == lines.length) {
