@@ -155,7 +155,7 @@ public record MemberReading(
     public @Nullable Boolean linkTo(String peer, @Nullable MemberReading itsPage) {
         Boolean byName = links.get(peer);
         String itsIdentity = itsPage == null ? null : itsPage.identity;
-        return byName != null || itsIdentity == null ? byName : links.get(itsIdentity);
+        return (byName != null || itsIdentity == null) ? byName : links.get(itsIdentity);
     }
 
     /** In what way the look failed, for people: the word, and more where more is known; null when there is a page. */
@@ -165,7 +165,8 @@ public record MemberReading(
 
     /** Whether no connection came about, and nobody refused one: the member's host may be gone, or the way to it. */
     public boolean reachesNobody() {
-        return failure == ScrapeFailure.UNREACHABLE || failure == ScrapeFailure.TIMEOUT && NO_CONNECTION.equals(error);
+        return failure == ScrapeFailure.UNREACHABLE
+                || (failure == ScrapeFailure.TIMEOUT && NO_CONNECTION.equals(error));
     }
 
     /** Whether the look proves that the process does not listen, see {@link ScrapeFailure#provesProcessGone()}. */

@@ -71,7 +71,7 @@ final class ExplainCommand implements Callable<Integer> {
 
     private static boolean named(JsonNode incident, String wanted) {
         return incident.path("id").asText().equals(wanted)
-                || open(incident) && incident.path("watched").asText().equals(wanted);
+                || (open(incident) && incident.path("watched").asText().equals(wanted));
     }
 
     private static String known(JsonNode incidents) {

@@ -19,7 +19,7 @@ final class PlainOptions {
             String argument = rest.next();
             int equals = argument.indexOf('=');
             String name = equals < 0 ? argument : argument.substring(0, equals);
-            if (!names.contains(name) || equals < 0 && !rest.hasNext()) {
+            if (!names.contains(name) || (equals < 0 && !rest.hasNext())) {
                 return null;
             }
             String value = equals < 0 ? rest.next() : argument.substring(equals + 1);

@@ -36,7 +36,7 @@ final class LogSourceReader {
                 .filter(kinds.keys()::contains)
                 .toList();
         if (present.size() != 1) {
-            if (present.size() > 1 || kinds.isReadable() && kinds.keys().isEmpty()) {
+            if (present.size() > 1 || (kinds.isReadable() && kinds.keys().isEmpty())) {
                 setting.refuse(present.isEmpty() ? "nothing" : String.join(" and ", present), ALLOWED, null);
             }
             return null;

@@ -103,7 +103,7 @@ public final class MemberView {
 
     /** Whether a first page shows that its process began shortly before: it counts elections or entries, and has hardly any yet. */
     private static boolean isYoung(MemberReading first) {
-        return first.awaitsFirstLeader() || first.signals().has(Signal.ELECTIONS) && first.hasDoneLittle();
+        return first.awaitsFirstLeader() || (first.signals().has(Signal.ELECTIONS) && first.hasDoneLittle());
     }
 
     public String name() {

@@ -29,7 +29,7 @@ final class PageText {
                 result.isError();
                 result = decoder.decode(bytes, text, true)) {
             for (int i = 0; i < result.length(); i++) {
-                text.put((char) (ESCAPE | bytes.get() & 0xff));
+                text.put((char) (ESCAPE | (bytes.get() & 0xff)));
             }
         }
         return text.flip().toString();

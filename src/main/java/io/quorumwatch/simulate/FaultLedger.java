@@ -43,7 +43,8 @@ final class FaultLedger {
         for (ActiveFault each : active) {
             boolean hasFrom = each.members().contains(from);
             boolean hasTo = each.members().contains(to);
-            if (each.fault() == Fault.CUT && hasFrom && hasTo || each.fault() == Fault.PARTITION && hasFrom != hasTo) {
+            if ((each.fault() == Fault.CUT && hasFrom && hasTo)
+                    || (each.fault() == Fault.PARTITION && hasFrom != hasTo)) {
                 return false;
             }
         }
@@ -60,6 +61,6 @@ final class FaultLedger {
 
     /** Whether the two let each other into the group. */
     boolean trust(String one, String other, GroupKind kind) {
-        return kind != GroupKind.COMMITTEE || !isOn(Fault.EXPIRE_TICKET, one) && !isOn(Fault.EXPIRE_TICKET, other);
+        return kind != GroupKind.COMMITTEE || (!isOn(Fault.EXPIRE_TICKET, one) && !isOn(Fault.EXPIRE_TICKET, other));
     }
 }

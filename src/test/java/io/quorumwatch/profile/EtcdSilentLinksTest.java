@@ -170,7 +170,7 @@ class EtcdSilentLinksTest {
         List<String> lines = new ArrayList<>();
         lines.add("etcd_server_id{server_id=\"id-" + member + "\"} 1");
         lines.add("etcd_server_is_leader "
-                + (member.equals(leader) || hanging.contains(member) && member.equals("a") ? 1 : 0));
+                + (member.equals(leader) || (hanging.contains(member) && member.equals("a")) ? 1 : 0));
         lines.add("etcd_server_has_leader " + (leaderless.contains(member) ? 0 : 1));
         for (String peer : MEMBERS) {
             if (!peer.equals(member)) {

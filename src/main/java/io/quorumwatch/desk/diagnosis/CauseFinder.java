@@ -55,7 +55,7 @@ public final class CauseFinder {
 
     private List<RankedCause> found(
             List<Verdict> firing, @Nullable Incident before, Collection<IncidentCondition> conditions, Instant now) {
-        if (before != null && (firing.isEmpty() || resumedUntil != null && now.isBefore(resumedUntil))) {
+        if (before != null && (firing.isEmpty() || (resumedUntil != null && now.isBefore(resumedUntil)))) {
             return before.causes();
         }
         List<Hypothesis> considered = Runbook.consider(file, now);

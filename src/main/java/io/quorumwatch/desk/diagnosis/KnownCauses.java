@@ -41,7 +41,7 @@ final class KnownCauses {
         int support = before.likelihood().compareTo(now.likelihood());
         boolean lessOfTheSame = before.subjects().size() > now.subjects().size()
                 && before.subjects().containsAll(now.subjects());
-        return support > 0 || support == 0 && lessOfTheSame ? known : later;
+        return support > 0 || (support == 0 && lessOfTheSame) ? known : later;
     }
 
     /** The incident is over: what comes next is another. */

@@ -23,7 +23,7 @@ final class ProcessFacts {
      * gone, as a container's is when it ends.
      */
     static boolean isGone(CaseFile file, MemberCase member) {
-        return member.gone() || mayBeGone(member) && Bonds.lostTo(file, member).isTrue();
+        return member.gone() || (mayBeGone(member) && Bonds.lostTo(file, member).isTrue());
     }
 
     /** Whether it may have ended, as far as that shows without its peers. */

@@ -116,7 +116,7 @@ final class Runbook {
                 .filter(hypothesis -> hypothesis.isAbout(cause))
                 .toList();
         return same.stream().anyMatch(Hypothesis::ruledOut)
-                || same.isEmpty() && cause.cause().equals(Cause.PLANNED_WORK.key());
+                || (same.isEmpty() && cause.cause().equals(Cause.PLANNED_WORK.key()));
     }
 
     private static Candidate candidate(

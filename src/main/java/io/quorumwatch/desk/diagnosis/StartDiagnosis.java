@@ -42,7 +42,7 @@ final class StartDiagnosis implements Diagnosis {
         boolean apart = file.beginning().stillApart(now) && !isTogether(file);
         // Until somebody leads there is nothing to be split.
         boolean electing = split == null && leaders.isEmpty();
-        Truth truth = matters || apart && !electing
+        Truth truth = matters || (apart && !electing)
                 ? Truth.TRUE
                 : apart || !file.beginning().isOver() ? Truth.UNKNOWN : Truth.FALSE;
         Fact started = Fact.of(
@@ -58,7 +58,7 @@ final class StartDiagnosis implements Diagnosis {
                 .toList();
         Instant rival = file.last(EventKind.RIVAL_LEADER);
         Fact wrong = Fact.of(
-                leaders.size() > 1 || truth == Truth.TRUE && !unsettled.isEmpty(),
+                leaders.size() > 1 || (truth == Truth.TRUE && !unsettled.isEmpty()),
                 () -> leaders.size() > 1
                         ? "several members lead: " + Fact.list(leaders)
                         : "since then: " + Fact.list(unsettled),
@@ -131,10 +131,10 @@ final class StartDiagnosis implements Diagnosis {
     /** Whether those that are there have one leader and miss no bond; whoever is alone is not apart from anybody. */
     private static boolean isTogether(CaseFile file) {
         return file.joined() < 2
-                || file.leaders().size() == 1
+                || (file.leaders().size() == 1
                         && file.beginning().splitAt() == null
                         && !file.stands(Condition.BOND_MISSING)
-                        && !file.stands(Condition.PARTITION);
+                        && !file.stands(Condition.PARTITION));
     }
 
     /** Whether anything that a committee shows that began apart has fired since it began. */

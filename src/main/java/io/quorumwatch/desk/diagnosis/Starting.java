@@ -37,7 +37,7 @@ final class Starting {
         boolean had = takes != null
                 && majorityUp != null
                 && (Duration.between(Instants.later(majorityUp, takes), now).compareTo(TAKES) >= 0
-                        || refused == null && othersMayHaveRunBefore(file));
+                        || (refused == null && othersMayHaveRunBefore(file)));
         String yet = member.name() + " has not answered since "
                 + (refused == null ? "the watch began" : "its port last refused at " + time(refused));
         return new Fact(

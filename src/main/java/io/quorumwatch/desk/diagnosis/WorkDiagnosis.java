@@ -44,7 +44,7 @@ final class WorkDiagnosis implements Diagnosis {
         boolean known = !Double.isNaN(registered) && (registered >= needed || !registersAnew(file, now));
         Supplier<String> count = () -> "the client registry holds " + (long) registered + ", a round needs " + needed;
         Fact nobody = Fact.of(
-                empty || known && registered < needed ? Truth.TRUE : known && !missing ? Truth.FALSE : Truth.UNKNOWN,
+                empty || (known && registered < needed) ? Truth.TRUE : known && !missing ? Truth.FALSE : Truth.UNKNOWN,
                 () -> empty ? "rounds open and close with nobody in them" : count.get(),
                 count,
                 () -> known

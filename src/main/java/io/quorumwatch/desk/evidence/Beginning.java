@@ -75,7 +75,7 @@ public final class Beginning {
         if (workedAt == null && settledAt != null && single && committedSince(committee) >= terms.majority()) {
             workedAt = now;
         }
-        whole = whole || leaders == 1 && fullyBonded(committee, terms);
+        whole = whole || (leaders == 1 && fullyBonded(committee, terms));
         if (severalLeadSince != null && !now.isBefore(severalLeadSince.plus(PASSES_ON))) {
             rivals(now);
         }
@@ -204,6 +204,6 @@ public final class Beginning {
             return false;
         }
         boolean young = Duration.between(begunAt, now).compareTo(COMES_TOGETHER) < 0;
-        return young || splitAt != null && !splitAt.isBefore(begunAt);
+        return young || (splitAt != null && !splitAt.isBefore(begunAt));
     }
 }

@@ -155,7 +155,7 @@ public final class Bonds {
             for (MemberCase peer : file.committee()) {
                 double bonds = peer.signal(Signal.BONDS);
                 Boolean link = peer.linkedTo(member);
-                if (peer == member || Double.isNaN(bonds) && link == null) {
+                if (peer == member || (Double.isNaN(bonds) && link == null)) {
                     continue;
                 }
                 answering++;

@@ -197,7 +197,7 @@ public final class MemberCase {
      * and was not there when it did not answer.
      */
     public boolean everStarted() {
-        return page != null || saidUpBeforeALook || !looked() && events.saidUp();
+        return page != null || saidUpBeforeALook || (!looked() && events.saidUp());
     }
 
     /** Whether the process that is there now is known to have been up: it has answered since its port last refused, or its log says so. */
@@ -323,6 +323,6 @@ public final class MemberCase {
     /** Whether its page names this peer and says that the bond is up; null when it does not name it, or is not seen. */
     @Nullable
     public Boolean linkedTo(MemberCase peer) {
-        return page == null || !answers() ? null : page.linkTo(peer.name(), peer.page);
+        return (page == null || !answers()) ? null : page.linkTo(peer.name(), peer.page);
     }
 }

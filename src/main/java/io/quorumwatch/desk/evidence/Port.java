@@ -28,7 +28,7 @@ public final class Port {
             refusedAt = at;
             answeredSinceRefusal = false;
         }
-        boolean takes = reading.seen() || reading.failure() == ScrapeFailure.TIMEOUT && !reading.reachesNobody();
+        boolean takes = reading.seen() || (reading.failure() == ScrapeFailure.TIMEOUT && !reading.reachesNobody());
         takesSince = takes ? (takesSince == null ? at : takesSince) : null;
         if (reading.seen()) {
             if (!answeredEver) {
@@ -43,7 +43,7 @@ public final class Port {
         double start = reading.signals().get(Signal.START_TIME);
         double age = firstLook.toEpochMilli() / 1e3 - start;
         boolean startedJustNow = Math.abs(age) <= JUST_NOW.toSeconds();
-        beganInView = refusedAt != null || startedJustNow && reading.hasDoneLittle();
+        beganInView = refusedAt != null || (startedJustNow && reading.hasDoneLittle());
     }
 
     /** When it last refused; null when it never did. */

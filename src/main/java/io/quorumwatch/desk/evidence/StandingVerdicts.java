@@ -59,8 +59,8 @@ public final class StandingVerdicts {
             remember(verdict.topic(), verdict);
         }
         return before == null
-                || stands(verdict) && !before.evidence().equals(verdict.evidence())
-                || other && !before.countsAs(verdict)
+                || (stands(verdict) && !before.evidence().equals(verdict.evidence()))
+                || (other && !before.countsAs(verdict))
                 || before.state() != verdict.state()
                 || before.severity() != verdict.severity()
                 || !before.since().equals(verdict.since())

@@ -69,7 +69,7 @@ public record ClusterMemory(
     private static boolean endsAlike(Verdict one, Verdict other) {
         Instant end = one.time(Figures.STANDS_UNTIL);
         Instant otherEnd = other.time(Figures.STANDS_UNTIL);
-        return end == null || otherEnd == null
+        return (end == null || otherEnd == null)
                 ? Objects.equals(end, otherEnd)
                 : Duration.between(end, otherEnd).abs().toMinutes() == 0;
     }

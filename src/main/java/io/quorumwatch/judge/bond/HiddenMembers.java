@@ -52,17 +52,18 @@ final class HiddenMembers {
 
     /** Why it cannot be seen whether the member lacks a bond to one of them. */
     UnknownReason whyOf(MemberView member) {
-        return why(hidden.stream().anyMatch(peer -> isNotLookedAt(peer) || mayBeThere(peer) && mayLack(member, peer)));
+        return why(
+                hidden.stream().anyMatch(peer -> isNotLookedAt(peer) || (mayBeThere(peer) && mayLack(member, peer))));
     }
 
     /** Why it cannot be seen whether this one of them lacks a bond. */
     UnknownReason whyAbout(MemberView peer) {
-        return why(isNotLookedAt(peer) || mayBeThere(peer) && mayBeLacked(peer));
+        return why(isNotLookedAt(peer) || (mayBeThere(peer) && mayBeLacked(peer)));
     }
 
     /** Why it cannot be seen whether there is an edge missing to any of them. */
     UnknownReason why() {
-        return why(hidden.stream().anyMatch(peer -> isNotLookedAt(peer) || mayBeThere(peer) && mayBeLacked(peer)));
+        return why(hidden.stream().anyMatch(peer -> isNotLookedAt(peer) || (mayBeThere(peer) && mayBeLacked(peer))));
     }
 
     /** Whether it answered to the end: then it is we who have not looked since, and what was true of it may well go on. */

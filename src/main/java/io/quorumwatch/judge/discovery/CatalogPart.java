@@ -98,7 +98,7 @@ final class CatalogPart {
                 .number("catalog_size", size)
                 .number(USUAL_SIZE, usual)
                 .number("tolerance", tolerance)
-                .with("learning", Double.isNaN(usual) && !Double.isNaN(size) ? true : null)
+                .with("learning", (Double.isNaN(usual) && !Double.isNaN(size)) ? true : null)
                 .get();
         if (Double.isNaN(size)) {
             findings.reportUnknown(CATALOG_SHIFT, null, unseen(now, view), evidence);

@@ -96,7 +96,7 @@ final class RewritePart implements RaftRules.Part {
 
     private static boolean partUnknown(MemberView member) {
         Signals signals = member.signals();
-        return !signals.has(Signal.LEADS) || signals.isFalse(Signal.LEADS) && signals.isFalse(Signal.HEARS_LEADER);
+        return !signals.has(Signal.LEADS) || (signals.isFalse(Signal.LEADS) && signals.isFalse(Signal.HEARS_LEADER));
     }
 
     private void readAbove(ClusterView view, MemberView leader, MemberReading reading) {

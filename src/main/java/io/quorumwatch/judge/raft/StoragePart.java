@@ -164,7 +164,7 @@ final class StoragePart implements RaftRules.Part {
     /** Percentiles are those of the time between two pages, so the first page of a process never has them. */
     private static boolean isFirstOfItsProcess(MemberView member) {
         MemberReading page = member.page();
-        return member.pageBefore() == null || page != null && page.restarted();
+        return member.pageBefore() == null || (page != null && page.restarted());
     }
 
     @Override

@@ -296,7 +296,7 @@ final class KnownRounds {
         Instant byLog = logged.lastFinalizedAt();
         // A counter that has not moved since it is read says that no round was finalized since then.
         Instant counterSays = byCounter == null ? counted.begunAt() : byCounter;
-        if (!counts || counterSays == null || byLog == null || byCounter == null && byLog.isBefore(counterSays)) {
+        if (!counts || counterSays == null || byLog == null || (byCounter == null && byLog.isBefore(counterSays))) {
             return;
         }
         if (Duration.between(counterSays, byLog).abs().compareTo(stall) > 0) {

@@ -84,7 +84,7 @@ final class LoggedRounds {
             }
             default -> {}
         }
-        return event.kind() == EventKind.ROUND_FINALIZED && isNew(event) || began;
+        return (event.kind() == EventKind.ROUND_FINALIZED && isNew(event)) || began;
     }
 
     /** Whether the line with an older number was one by itself, as the next one shows; then it counts. */

@@ -65,7 +65,7 @@ record Block(long number, String hash, String parent, long timestamp, boolean ma
         for (String item : items) {
             byte[] hash = MessageHash.keccak(Hex.bytes(item));
             for (int pair = 0; pair < PAIRS; pair++) {
-                int bit = ((hash[2 * pair] & 0xff) << 8 | hash[2 * pair + 1] & 0xff) & BIT_MASK;
+                int bit = ((hash[2 * pair] & 0xff) << 8 | (hash[2 * pair + 1] & 0xff)) & BIT_MASK;
                 bloom[BLOOM_BYTES - 1 - bit / 8] |= (byte) (1 << bit % 8);
             }
         }

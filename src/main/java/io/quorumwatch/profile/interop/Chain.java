@@ -210,7 +210,7 @@ final class Chain {
 
     /** Whether the block that is held at that height is at or below the one that the messages of all chains were checked for. */
     boolean isSafe(long height) {
-        return safe != null && height <= safe.number() && blocks.holds(safe) || isFinal(height);
+        return (safe != null && height <= safe.number() && blocks.holds(safe)) || isFinal(height);
     }
 
     /** Whether the block that was read at that height is the final one. */

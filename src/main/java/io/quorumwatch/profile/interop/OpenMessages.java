@@ -84,7 +84,7 @@ final class OpenMessages {
             if (message.transaction().equals(hash)) {
                 ExecutingMessage said = message.message();
                 message.learnDeclared(said == null
-                        || declared.contains(ExecutingMessage.INBOX) && declared.contains(said.checksum()));
+                        || (declared.contains(ExecutingMessage.INBOX) && declared.contains(said.checksum())));
             }
         }
     }

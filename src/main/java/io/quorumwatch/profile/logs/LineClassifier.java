@@ -106,7 +106,7 @@ public final class LineClassifier {
 
     /** A capital begins a word of its own, as in {@code GroupWrongUniverse}. */
     private static boolean joins(char before, char first) {
-        return inWord(before) && !Character.isUpperCase(first) || before == '_';
+        return (inWord(before) && !Character.isUpperCase(first)) || before == '_';
     }
 
     private static boolean inWord(char letter) {

@@ -94,7 +94,7 @@ final class WantedNames {
     }
 
     private int slotOf(long hash) {
-        return (int) (hash * SPREAD >>> headShift);
+        return (int) ((hash * SPREAD) >>> headShift);
     }
 
     /** Whether the name in the range, written as between quotes, is wanted. */

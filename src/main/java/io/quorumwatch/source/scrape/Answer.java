@@ -17,8 +17,8 @@ final class Answer {
      */
     static boolean announcesClose(HttpClientResponse response) {
         String connection = response.getHeader(HttpHeaders.CONNECTION);
-        return connection != null && connection.toLowerCase(Locale.ROOT).contains("close")
-                || response.getHeader(HttpHeaders.CONTENT_LENGTH) == null
-                        && response.getHeader(HttpHeaders.TRANSFER_ENCODING) == null;
+        return (connection != null && connection.toLowerCase(Locale.ROOT).contains("close"))
+                || (response.getHeader(HttpHeaders.CONTENT_LENGTH) == null
+                        && response.getHeader(HttpHeaders.TRANSFER_ENCODING) == null);
     }
 }

@@ -48,7 +48,7 @@ final class JsonText {
         message = message == null ? first(head, "message", "msg") : message;
         String time = first(head, "timestamp", "time", "ts", "@timestamp");
         String level = first(head, "level", "severity", "lvl");
-        if (time == null || message == null && level == null) {
+        if (time == null || (message == null && level == null)) {
             String log = head.get("log");
             return log != null && line.startsWith(DOCKER) ? docker(log, head.get("time")) : null;
         }
