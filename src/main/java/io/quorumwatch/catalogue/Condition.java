@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.config.ThresholdOverride;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -347,8 +348,13 @@ public enum Condition {
         };
     }
 
+    /** Whether it is judged where this is the last word on it, the operator's or else the profile's; null where nobody said any. */
+    public boolean isOn(@Nullable ThresholdOverride word) {
+        return word == null ? !isParticular() : word.enabled();
+    }
+
     /** Whether only some kinds of system know it, so that it is judged only where a profile, or the operator, switches it on. */
-    boolean isParticular() {
+    private boolean isParticular() {
         return switch (this) {
             case HISTORY_LOST,
                     PROPOSALS_FAILING,

@@ -81,10 +81,8 @@ public final class SignalNeeds {
         NEEDS.put(signal, List.of(by));
     }
 
-    /** The keys of the conditions that are blind without the signal; empty when none is. */
-    public static List<String> blindedWithout(Signal signal) {
-        return NEEDS.getOrDefault(signal, List.of()).stream()
-                .map(Condition::key)
-                .toList();
+    /** The conditions that are blind without the signal, where they are judged; empty when none is. */
+    public static List<Condition> blindedWithout(Signal signal) {
+        return NEEDS.getOrDefault(signal, List.of());
     }
 }

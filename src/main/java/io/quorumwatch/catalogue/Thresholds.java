@@ -71,9 +71,7 @@ record Thresholds(Map<Condition, Timing> timings, Map<Limit, Double> limits) {
             ClusterTerms terms,
             @Nullable ThresholdOverride profile,
             @Nullable ThresholdOverride operator) {
-        ThresholdOverride word = operator != null ? operator : profile;
-        boolean on = word == null ? !condition.isParticular() : word.enabled();
-        if (!on) {
+        if (!condition.isOn(operator != null ? operator : profile)) {
             return null;
         }
         Holds holds = Holds.of(condition, terms);

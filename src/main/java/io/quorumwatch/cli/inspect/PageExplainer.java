@@ -1,6 +1,7 @@
 package io.quorumwatch.cli.inspect;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.SignalNeeds;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
@@ -63,10 +64,16 @@ public final class PageExplainer implements ProfileExplainer {
                         each.families()))
                 .toList();
         List<MissingSignal> missing = report.missing().stream()
-                .map(signal -> new MissingSignal(
-                        signal.word(), families(known, role, signal), SignalNeeds.blindedWithout(signal)))
+                .map(signal -> new MissingSignal(signal.word(), families(known, role, signal), blinded(known, signal)))
                 .toList();
         return new Explanation(found, missing, report.complaint());
+    }
+
+    private static List<String> blinded(Profile profile, Signal signal) {
+        return SignalNeeds.blindedWithout(signal).stream()
+                .filter(condition -> condition.isOn(profile.thresholds().get(condition.key())))
+                .map(Condition::key)
+                .toList();
     }
 
     private static List<String> families(Profile profile, String role, Signal signal) {

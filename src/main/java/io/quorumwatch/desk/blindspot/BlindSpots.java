@@ -118,7 +118,9 @@ public final class BlindSpots {
 
     private static List<Signal> needed(String condition) {
         return Arrays.stream(Signal.values())
-                .filter(signal -> SignalNeeds.blindedWithout(signal).contains(condition))
+                .filter(signal -> SignalNeeds.blindedWithout(signal).stream()
+                        .map(Condition::key)
+                        .anyMatch(condition::equals))
                 .toList();
     }
 
