@@ -91,6 +91,12 @@ public record Verdict(
         return times().stream().filter(each -> !each.isAfter(time)).toList();
     }
 
+    /** Its {@link Figures#STANDS_UNTIL}; null where there is none, or one later than the latest that can be: that is of another clock. */
+    public @Nullable Instant standsUntil(Instant latest) {
+        Instant until = time(Figures.STANDS_UNTIL);
+        return until == null || until.isAfter(latest) ? null : until;
+    }
+
     /** Whether it counts the same as the other. */
     public boolean countsAs(Verdict other) {
         return Objects.equals(evidence.get(Figures.TIMES), other.evidence.get(Figures.TIMES));

@@ -91,10 +91,10 @@ public final class PlannedWork {
     /** Whether all that the judge finds missing is these members, or bonds to them. */
     private Truth isOfThoseAlone(Condition condition, Verdict verdict, Set<String> members) {
         return switch (condition) {
-            case WATCHER_BLIND ->
-                verdict.evidence().get("unseen") instanceof Collection<?> unseen && !unseen.isEmpty()
-                        ? Truth.of(members.containsAll(unseen))
-                        : Truth.UNKNOWN;
+            case WATCHER_BLIND -> {
+                List<String> unseen = verdict.texts("unseen");
+                yield unseen.isEmpty() ? Truth.UNKNOWN : Truth.of(members.containsAll(unseen));
+            }
             case BOND_MISSING ->
                 verdict.evidence().get("missing") instanceof Number missing && missing.intValue() > 0
                         ? Truth.of(missing.intValue() <= lacked(members))
@@ -125,9 +125,8 @@ public final class PlannedWork {
         if (partition.evidence().get("fragments") != null) {
             return Truth.FALSE;
         }
-        return partition.evidence().get("missing_edges") instanceof Collection<?> missing && !missing.isEmpty()
-                ? Truth.of(missing.stream().allMatch(edge -> names(edge.toString(), members)))
-                : Truth.UNKNOWN;
+        List<String> missing = partition.texts("missing_edges");
+        return missing.isEmpty() ? Truth.UNKNOWN : Truth.of(missing.stream().allMatch(edge -> names(edge, members)));
     }
 
     /** A round needs every server and the aggregator: whether these alone are away, or have just begun anew. */

@@ -47,8 +47,8 @@ final class Suspicion {
     /** The one whose {@link #evidence} an agent before this one has left; null where there is none, or it is of another clock. */
     static @Nullable Suspicion leftIn(Verdict before, Instant now) {
         Instant lastAt = before.time("last_at");
-        Instant until = before.time(Figures.STANDS_UNTIL);
-        if (lastAt == null || until == null || until.isAfter(now.plus(LATCH))) {
+        Instant until = before.standsUntil(now.plus(LATCH));
+        if (lastAt == null || until == null) {
             return null;
         }
         Line last = new Line(lastAt, before.text("kind"), before.text("line"), before.number("servers"));

@@ -39,8 +39,8 @@ final class Falls {
     /** Takes up the one whose {@link Fall#evidence} an agent before this one has left. It counts when its member has been read. */
     void resume(Verdict before, Instant now) {
         String member = before.text("fell_on");
-        Instant until = before.time(Figures.STANDS_UNTIL);
-        if (member != null && until != null && !until.isAfter(now.plus(MOST))) {
+        Instant until = before.standsUntil(now.plus(MOST));
+        if (member != null && until != null) {
             falls.put(
                     member, new Fall(member, before.number("fell_from"), before.number("fell_to"), until.minus(MOST)));
         }

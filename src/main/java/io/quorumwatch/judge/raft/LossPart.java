@@ -47,8 +47,8 @@ final class LossPart implements RaftRules.Part {
 
     @Override
     public void resume(Verdict before, Instant now) {
-        Instant until = before.time(Figures.STANDS_UNTIL);
-        if (HISTORY_LOST.isOf(before) && until != null && !until.isAfter(now.plus(SAID_FOR))) {
+        Instant until = before.standsUntil(now.plus(SAID_FOR));
+        if (HISTORY_LOST.isOf(before) && until != null) {
             FormerIndex left = new FormerIndex(before.number(INDEX_BEFORE), until);
             before.texts(MEMBERS).forEach(member -> former.put(member, left));
         }
