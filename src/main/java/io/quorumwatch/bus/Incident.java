@@ -59,6 +59,14 @@ public record Incident(
         return resolvedAt != null;
     }
 
+    /** The best-ranked cause that explains the condition; the first cause if none is linked to it. */
+    public RankedCause causeOf(IncidentCondition condition) {
+        return causes.stream()
+                .filter(cause -> cause.explains().contains(condition.condition()))
+                .findFirst()
+                .orElse(firstCause());
+    }
+
     /** The likeliest cause. */
     public RankedCause firstCause() {
         return causes.get(0);

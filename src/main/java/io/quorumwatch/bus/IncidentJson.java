@@ -57,6 +57,8 @@ final class IncidentJson {
         json.put("against", cause.against());
         json.put("unknown", cause.unknown());
         json.put("next", cause.next());
+        json.put("explains", cause.explains());
+        json.put("recovered", cause.recovered());
         return json;
     }
 
@@ -82,7 +84,9 @@ final class IncidentJson {
                     fields.texts("for"),
                     fields.texts("against"),
                     fields.texts("unknown"),
-                    fields.text("next")));
+                    fields.text("next"),
+                    fields.raw("explains") == null ? List.of() : fields.texts("explains"),
+                    fields.raw("recovered") != null && fields.truth("recovered")));
         }
         return new Incident(
                 json.text("watched"),

@@ -12,6 +12,8 @@ import java.util.List;
  * @param against the facts that speak against it
  * @param unknown what would have to be known to be surer
  * @param next the next command or step, with the cluster's own names filled in
+ * @param explains the keys of the incident's conditions that it explains, sorted
+ * @param recovered whether the fault has ended; the cause stays listed so that the incident keeps its root cause
  */
 public record RankedCause(
         String cause,
@@ -20,7 +22,9 @@ public record RankedCause(
         List<String> supporting,
         List<String> against,
         List<String> unknown,
-        String next) {
+        String next,
+        List<String> explains,
+        boolean recovered) {
 
     /** The key of the honest answer. */
     public static final String UNKNOWN = "unknown";
@@ -30,5 +34,18 @@ public record RankedCause(
         supporting = List.copyOf(supporting);
         against = List.copyOf(against);
         unknown = List.copyOf(unknown);
+        explains = List.copyOf(explains);
+    }
+
+    /** An active cause that is not linked to conditions. */
+    public RankedCause(
+            String cause,
+            Likelihood likelihood,
+            List<String> subjects,
+            List<String> supporting,
+            List<String> against,
+            List<String> unknown,
+            String next) {
+        this(cause, likelihood, subjects, supporting, against, unknown, next, List.of(), false);
     }
 }

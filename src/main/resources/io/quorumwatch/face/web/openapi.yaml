@@ -422,6 +422,8 @@ components:
               subjects: {type: array, items: {type: string}}
               for: {type: array, items: {type: string}}
               against: {type: array, items: {type: string}}
+              explains: {type: array, items: {type: string}, description: The conditions of the incident that this cause explains.}
+              recovered: {type: boolean, description: Whether the fault has ended.}
               unknown: {type: array, items: {type: string}}
               next: {type: string, description: The next command or step.}
     Health:
