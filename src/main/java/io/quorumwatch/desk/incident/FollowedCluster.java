@@ -6,12 +6,16 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.journal.ClusterMemory;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +29,7 @@ final class FollowedCluster {
     private WatchPlan plan;
     private final int turn;
     private final Runnable urgent;
-    private final Runnable logMoved;
+    private final IncidentBoard board;
     private final IncidentLedger ledger;
     private final MessageConsumer<MemberReading> readings;
     private final MessageConsumer<LogEvent> events;
@@ -33,28 +37,61 @@ final class FollowedCluster {
     private final Consumer<ClusterMemory> journal;
     private @Nullable ClusterMemory kept;
     private boolean faulty;
+    private Instant blindSpotsAt = Instant.MIN;
+    private @Nullable WatchPlan enabledFor;
+    private boolean sharesUniverse;
 
     /**
      * @param urgent told when a judge says what should be reviewed at once
-     * @param logMoved told when a log begins or ceases to be followed
+     * @param board receives the cluster's blind spots and the evidence of its open incident
      * @param journal given what must survive a restart, whenever that has changed
      */
-    FollowedCluster(EventBus bus, WatchPlan plan, Runnable urgent, Runnable logMoved, Consumer<ClusterMemory> journal) {
+    FollowedCluster(
+            EventBus bus, WatchPlan plan, Runnable urgent, IncidentBoard board, Consumer<ClusterMemory> journal) {
         this.plan = plan;
         this.turn = IncidentDesk.turnOf(plan.watched());
         this.urgent = urgent;
-        this.logMoved = logMoved;
+        this.board = board;
         this.journal = journal;
         ledger = new IncidentLedger(plan);
-        readings = bus.localConsumer(Addresses.reading(plan.watched()), reading -> ledger.hear(reading.body()));
+        readings = bus.localConsumer(Addresses.reading(plan.watched()), reading -> hear(reading.body()));
         events = bus.localConsumer(Addresses.event(plan.watched()), event -> hear(event.body()));
         verdicts = bus.localConsumer(Addresses.verdict(plan.watched()), verdict -> hear(verdict.body()));
+    }
+
+    private void hear(MemberReading reading) {
+        boolean changed = ledger.hear(reading);
+        if (changed
+                || Math.abs(reading.answeredAt().getEpochSecond() - blindSpotsAt.getEpochSecond())
+                        >= IncidentLedger.TIME_TELLS.toSeconds()) {
+            updateBlindSpots(reading.answeredAt());
+        }
+    }
+
+    void updateBlindSpots(Instant now) {
+        blindSpotsAt = now;
+        board.updateBlindSpots(plan.watched(), ledger.blindSpots(now));
+    }
+
+    /** Drops the verdicts of conditions that are no longer evaluated. Does nothing unless the plan or the argument changed. */
+    void retainEnabledConditions(boolean shared) {
+        if (enabledFor == plan && sharesUniverse == shared) {
+            return;
+        }
+        enabledFor = plan;
+        sharesUniverse = shared;
+        Set<Condition> enabled = new HashSet<>();
+        plan.conditions().values().forEach(enabled::addAll);
+        if (shared) {
+            enabled.add(Condition.UNIVERSE_INCIDENT);
+        }
+        ledger.judges(enabled);
     }
 
     private void hear(LogEvent event) {
         ledger.hear(event);
         if (event.kind() == EventKind.LOG_FOLLOWED || event.kind() == EventKind.LOG_LOST) {
-            logMoved.run();
+            updateBlindSpots(event.readAt());
         }
     }
 
@@ -90,6 +127,10 @@ final class FollowedCluster {
         try {
             Incident news = ledger.review(now);
             remember(ledger.memory(now));
+            Incident open = ledger.open();
+            if (open != null) {
+                board.update(open);
+            }
             faulty = false;
             return news;
         } catch (RuntimeException fault) {
@@ -125,6 +166,7 @@ final class FollowedCluster {
 
     /** Listens no more. Whoever follows a cluster of this name later begins anew, and an agent after this one, too. */
     Future<?> leave() {
+        board.updateBlindSpots(plan.watched(), List.of());
         if (kept != null && !kept.isEmpty()) {
             journal.accept(kept.emptied());
         }

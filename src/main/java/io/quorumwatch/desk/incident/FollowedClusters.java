@@ -2,19 +2,16 @@ package io.quorumwatch.desk.incident;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
-import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.JudgedConditions;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.desk.blindspot.BlindSpot;
 import io.quorumwatch.desk.journal.ClusterMemory;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,15 +24,14 @@ import org.jspecify.annotations.Nullable;
 /** The clusters that the desk follows at present: who comes, who goes, and what is left of them. Used on the desk's context. */
 final class FollowedClusters {
 
-    private static final Comparator<Incident> LOUDEST_FIRST = Comparator.comparing(Incident::severity)
-            .reversed()
-            .thenComparing(Incident::openedAt)
-            .thenComparing(Incident::id);
-
     private final Consumer<String> urgent;
-    private final Runnable logMoved;
+    private final IncidentBoard board;
     private final Consumer<ClusterMemory> journal;
     private final Map<String, FollowedCluster> clusters = new HashMap<>();
+
+    /** The clusters with an open incident. Only these need periodic reviews. */
+    private final Set<FollowedCluster> withIncident = new LinkedHashSet<>();
+
     private List<Maintenance> declared = List.of();
 
     /** What an agent before this one has left of clusters that are not followed yet. */
@@ -51,12 +47,11 @@ final class FollowedClusters {
 
     /**
      * @param urgent told of a cluster of which a judge says what should be reviewed at once
-     * @param logMoved told when a log begins or ceases to be followed
      * @param journal given what must survive a restart, whenever that has changed
      */
-    FollowedClusters(Consumer<String> urgent, Runnable logMoved, Consumer<ClusterMemory> journal) {
+    FollowedClusters(IncidentBoard board, Consumer<String> urgent, Consumer<ClusterMemory> journal) {
         this.urgent = urgent;
-        this.logMoved = logMoved;
+        this.board = board;
         this.journal = journal;
     }
 
@@ -67,51 +62,75 @@ final class FollowedClusters {
 
     /** This work is declared from now on, and no other. */
     void declare(List<Maintenance> maintenance) {
+        if (declared.equals(maintenance)) {
+            return;
+        }
         declared = List.copyOf(maintenance);
         clusters.values().forEach(followed -> followed.ledger().declare(declared));
     }
 
     /** What one who judges these clusters anew must know to go on from here. */
     List<ClusterMemory> memories(Instant now) {
-        return clusters.values().stream()
+        return memories(clusters.keySet(), now);
+    }
+
+    List<ClusterMemory> memories(Set<String> names, Instant now) {
+        return names.stream()
+                .map(clusters::get)
+                .filter(Objects::nonNull)
                 .map(followed -> followed.ledger().memory(now))
                 .toList();
     }
 
     /** Follows exactly these from now on; what is known of those that were followed stays known, however they are judged now. */
     Change follow(Collection<WatchPlan> plans, EventBus bus, Instant now) {
-        for (WatchPlan plan : plans) {
-            FollowedCluster present = clusters.get(plan.watched());
-            if (present != null && plan != present.plan() && plan.isOfSameCluster(present.plan())) {
-                present.change(plan);
-            }
-        }
         List<Future<?>> changes = new ArrayList<>();
         List<Incident> news = new ArrayList<>();
-        List<FollowedCluster> leaving = clusters.values().stream()
-                .filter(followed -> !plans.contains(followed.plan()))
-                .toList();
-        for (FollowedCluster followed : leaving) {
-            clusters.values().remove(followed);
-            changes.add(followed.leave());
-            Incident closed = followed.ledger().close(now);
-            if (closed != null) {
-                news.add(closed);
+        Map<String, WatchPlan> wanted = new HashMap<>();
+        plans.forEach(plan -> wanted.put(plan.watched(), plan));
+        for (FollowedCluster followed : List.copyOf(clusters.values())) {
+            WatchPlan plan = wanted.get(followed.plan().watched());
+            if (plan == followed.plan()) {
+                continue;
+            }
+            if (plan != null && plan.isOfSameCluster(followed.plan())) {
+                followed.change(plan);
+                followed.updateBlindSpots(now);
+            } else {
+                changes.add(remove(followed, now, news));
             }
         }
         for (WatchPlan plan : plans) {
-            changes.add(clusters.computeIfAbsent(plan.watched(), name -> begin(plan, bus))
-                    .heard());
+            if (!clusters.containsKey(plan.watched())) {
+                FollowedCluster followed = begin(plan, bus);
+                clusters.put(plan.watched(), followed);
+                followed.updateBlindSpots(now);
+                changes.add(followed.heard());
+            }
         }
         news.addAll(resumed(plans, now));
-        Map<String, Set<Condition>> judged = JudgedConditions.of(plans);
-        clusters.forEach((name, followed) -> followed.ledger().judges(judged.getOrDefault(name, Set.of())));
+        Map<String, Long> universes = plans.stream()
+                .map(WatchPlan::universe)
+                .filter(Objects::nonNull)
+                .collect(Collectors.groupingBy(Function.identity(), HashMap::new, Collectors.counting()));
+        clusters.values()
+                .forEach(followed -> followed.retainEnabledConditions(
+                        universes.getOrDefault(followed.plan().universe(), 0L) > 1));
         return new Change(Future.join(changes).mapEmpty(), news);
     }
 
+    private Future<?> remove(FollowedCluster followed, Instant now, List<Incident> news) {
+        clusters.remove(followed.plan().watched());
+        withIncident.remove(followed);
+        Incident closed = followed.ledger().close(now);
+        if (closed != null) {
+            news.add(closed);
+        }
+        return followed.leave();
+    }
+
     private FollowedCluster begin(WatchPlan plan, EventBus bus) {
-        FollowedCluster followed =
-                new FollowedCluster(bus, plan, () -> urgent.accept(plan.watched()), logMoved, journal);
+        FollowedCluster followed = new FollowedCluster(bus, plan, () -> urgent.accept(plan.watched()), board, journal);
         followed.ledger().declare(declared);
         return followed;
     }
@@ -128,6 +147,7 @@ final class FollowedClusters {
                 left.remove(plan.watched());
                 followed.resume(memory, now);
                 if (memory.open() != null) {
+                    withIncident.add(followed);
                     news.add(memory.open().in(IncidentState.CHANGED));
                 }
             }
@@ -145,34 +165,26 @@ final class FollowedClusters {
     @Nullable
     Incident review(String cluster, Instant now) {
         FollowedCluster followed = clusters.get(cluster);
-        return followed == null ? null : followed.review(now);
+        if (followed == null) {
+            return null;
+        }
+        Incident news = followed.review(now);
+        if (followed.ledger().open() == null) {
+            withIncident.remove(followed);
+        } else {
+            withIncident.add(followed);
+        }
+        return news;
     }
 
     /** Those whose evidence is reviewed in this turn, and may have moved. */
     List<String> dueIn(int turn, Instant now) {
         List<String> due = new ArrayList<>();
-        for (FollowedCluster followed : clusters.values()) {
+        for (FollowedCluster followed : withIncident) {
             if (followed.turn() == turn && followed.ledger().isDue(now)) {
                 due.add(followed.plan().watched());
             }
         }
         return due;
-    }
-
-    /** The open incidents, the loudest first, then the oldest. */
-    List<Incident> open() {
-        return clusters.values().stream()
-                .map(followed -> followed.ledger().open())
-                .filter(Objects::nonNull)
-                .sorted(LOUDEST_FIRST)
-                .toList();
-    }
-
-    /** What their logs leave in the dark, in the order of their names. */
-    List<BlindSpot> blindSpots(Instant now) {
-        return clusters.values().stream()
-                .sorted(Comparator.comparing(followed -> followed.plan().watched()))
-                .flatMap(followed -> followed.ledger().blindSpots(now).stream())
-                .toList();
     }
 }

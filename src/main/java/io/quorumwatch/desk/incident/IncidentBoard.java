@@ -2,17 +2,35 @@ package io.quorumwatch.desk.incident;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.desk.blindspot.BlindSpot;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where the incidents are shown: one immutable picture, replaced as a whole; read in constant time from any thread. */
+/**
+ * The current incidents and blind spots. Updates cost time per changed cluster; the sorted snapshot is built on the first read after a
+ * change. Thread-safe.
+ */
 public final class IncidentBoard {
 
     /** So many resolved incidents are remembered, over all clusters. */
     static final int REMEMBERED = 100;
 
-    private volatile Picture picture = new Picture(List.of(), List.of(), List.of());
+    private static final Comparator<Incident> MOST_SEVERE_FIRST = Comparator.comparing(Incident::severity)
+            .reversed()
+            .thenComparing(Incident::openedAt)
+            .thenComparing(Incident::id);
+
+    private final Map<String, Incident> open = new HashMap<>();
+    private final Deque<Incident> recent = new ArrayDeque<>();
+    private final SortedMap<String, List<BlindSpot>> blindSpots = new TreeMap<>();
+    private @Nullable Picture picture;
 
     /**
      * All incidents at one time.
@@ -39,11 +57,40 @@ public final class IncidentBoard {
     }
 
     /** The present picture. */
-    public Picture picture() {
+    public synchronized Picture picture() {
+        if (picture == null) {
+            picture = new Picture(
+                    open.values().stream().sorted(MOST_SEVERE_FIRST).toList(),
+                    List.copyOf(recent),
+                    blindSpots.values().stream().flatMap(List::stream).toList());
+        }
         return picture;
     }
 
-    void show(Picture newPicture) {
-        picture = newPicture;
+    /** Stores the latest state of an open or resolved incident. */
+    synchronized void update(Incident incident) {
+        if (incident.resolved()) {
+            open.remove(incident.watched());
+            recent.addFirst(incident);
+            if (recent.size() > REMEMBERED) {
+                recent.removeLast();
+            }
+        } else {
+            open.put(incident.watched(), incident);
+        }
+        picture = null;
+    }
+
+    /** Restores resolved incidents from the journal, newest first. */
+    synchronized void restore(List<Incident> resolved) {
+        resolved.stream().limit(REMEMBERED).forEach(recent::addLast);
+        picture = null;
+    }
+
+    synchronized void updateBlindSpots(String cluster, List<BlindSpot> spots) {
+        if (!spots.equals(blindSpots.getOrDefault(cluster, List.of()))) {
+            blindSpots.compute(cluster, (name, previous) -> spots.isEmpty() ? null : spots);
+            picture = null;
+        }
     }
 }

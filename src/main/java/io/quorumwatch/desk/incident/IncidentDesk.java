@@ -5,7 +5,6 @@ import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.desk.blindspot.BlindSpot;
 import io.quorumwatch.desk.journal.ClusterMemory;
 import io.quorumwatch.desk.journal.Remembered;
 import io.quorumwatch.time.AgentClock;
@@ -17,10 +16,8 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,9 +47,7 @@ public final class IncidentDesk extends VerticleBase {
     private final IncidentBoard board;
     private final AgentClock clock;
     private final FollowedClusters clusters;
-    private final Deque<Incident> recent = new ArrayDeque<>();
-    private List<BlindSpot> blindSpots = List.of();
-    private boolean logsMoved;
+
     private boolean reviewing;
     private int turn;
 
@@ -69,7 +64,7 @@ public final class IncidentDesk extends VerticleBase {
     public IncidentDesk(IncidentBoard board, Consumer<ClusterMemory> journal, AgentClock clock) {
         this.board = board;
         this.clock = clock;
-        this.clusters = new FollowedClusters(this::reviewSoon, this::logMoved, journal);
+        this.clusters = new FollowedClusters(board, this::reviewSoon, journal);
     }
 
     @Override
@@ -98,7 +93,7 @@ public final class IncidentDesk extends VerticleBase {
      */
     public Future<Void> resume(Remembered left) {
         return OnContext.run(context, () -> {
-            recent.addAll(left.resolved());
+            board.restore(left.resolved());
             clusters.resume(left.clusters());
             return Future.succeededFuture();
         });
@@ -107,6 +102,11 @@ public final class IncidentDesk extends VerticleBase {
     /** What one who judges the present clusters anew must know to go on from here. May be called from any thread. */
     public Future<List<ClusterMemory>> memories() {
         return OnContext.run(context, () -> Future.succeededFuture(clusters.memories(clock.wall())));
+    }
+
+    /** As {@link #memories()}, for the named clusters only. */
+    public Future<List<ClusterMemory>> memories(Set<String> names) {
+        return OnContext.run(context, () -> Future.succeededFuture(clusters.memories(names, clock.wall())));
     }
 
     /**
@@ -129,18 +129,12 @@ public final class IncidentDesk extends VerticleBase {
 
     private Future<Void> rewatch(Collection<WatchPlan> plans) {
         FollowedClusters.Change change = clusters.follow(plans, vertx.eventBus(), clock.wall());
-        findBlindSpots();
         tell(change.news());
         return change.heard();
     }
 
     private void reviewSoon(String cluster) {
         stale.add(cluster);
-        reviewSoon();
-    }
-
-    private void logMoved() {
-        logsMoved = true;
         reviewSoon();
     }
 
@@ -160,19 +154,13 @@ public final class IncidentDesk extends VerticleBase {
     private void reviewEvidence() {
         turn = (turn + 1) % TURNS;
         stale.addAll(clusters.dueIn(turn, clock.wall()));
-        logsMoved |= turn == 0;
-        if (logsMoved || !stale.isEmpty()) {
+        if (!stale.isEmpty()) {
             reviewStale();
         }
     }
 
     private void reviewStale() {
         reviewing = false;
-        // Evidence alone is shown once for all clusters, and not for each: they are sorted anew each time.
-        boolean shows = logsMoved;
-        if (logsMoved) {
-            findBlindSpots();
-        }
         Instant now = clock.wall();
         List<Incident> news = new ArrayList<>();
         Iterator<String> waiting = stale.iterator();
@@ -183,9 +171,7 @@ public final class IncidentDesk extends VerticleBase {
                 news.add(changed);
             }
         }
-        if (shows || !news.isEmpty()) {
-            tell(news);
-        }
+        tell(news);
         if (!stale.isEmpty()) {
             reviewSoon();
         }
@@ -193,24 +179,7 @@ public final class IncidentDesk extends VerticleBase {
 
     /** Whoever hears of it finds it on the board. */
     private void tell(List<Incident> news) {
-        for (Incident incident : news) {
-            if (incident.resolved()) {
-                recent.addFirst(incident);
-                while (recent.size() > IncidentBoard.REMEMBERED) {
-                    recent.removeLast();
-                }
-            }
-        }
-        show();
+        news.forEach(board::update);
         news.forEach(incident -> vertx.eventBus().publish(Addresses.INCIDENT, incident));
-    }
-
-    private void findBlindSpots() {
-        logsMoved = false;
-        blindSpots = clusters.blindSpots(clock.wall());
-    }
-
-    private void show() {
-        board.show(new IncidentBoard.Picture(clusters.open(), List.copyOf(recent), blindSpots));
     }
 }

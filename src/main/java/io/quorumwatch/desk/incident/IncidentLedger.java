@@ -102,9 +102,11 @@ public final class IncidentLedger {
         moved = true;
     }
 
-    /** Remembers what the look said. */
-    public void hear(MemberReading reading) {
-        moved |= file.read(reading);
+    /** Stores the scrape result and returns whether it changed the evidence. */
+    public boolean hear(MemberReading reading) {
+        boolean changed = file.read(reading);
+        moved |= changed;
+        return changed;
     }
 
     /** Remembers what the log said. */
