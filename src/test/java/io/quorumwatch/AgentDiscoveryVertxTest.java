@@ -103,13 +103,13 @@ class AgentDiscoveryVertxTest {
         names(0, 1);
         start("");
         String two =
-                eventually("/metrics", page -> page.contains("quorumwatch_member_up{watched=\"kv\",member=\"m1\"} 1"));
+                eventually("/metrics", page -> page.contains("quorumwatch_member_up{member=\"m1\",watched=\"kv\"} 1"));
         assertThat(two).doesNotContain("member=\"m2\"");
 
         names(0, 2);
 
         String changed =
-                eventually("/metrics", page -> page.contains("quorumwatch_member_up{watched=\"kv\",member=\"m2\"} 1"));
+                eventually("/metrics", page -> page.contains("quorumwatch_member_up{member=\"m2\",watched=\"kv\"} 1"));
         assertThat(changed).doesNotContain("member=\"m1\"");
         assertThat(eventually("/api/v1/clusters/kv", body -> hasMembers(body, "m0", "m2")))
                 .isNotEmpty();
@@ -120,12 +120,12 @@ class AgentDiscoveryVertxTest {
     void theOthersKeepTheirConnectionsAndTheirMemory() throws Exception {
         names(0, 1);
         start("");
-        String unused = eventually("/metrics", page -> page.contains("member_up{watched=\"kv\",member=\"m1\"} 1"));
+        String unused = eventually("/metrics", page -> page.contains("member_up{member=\"m1\",watched=\"kv\"} 1"));
         int connections = agent.members.get(0).connections();
 
         names(0, 2);
 
-        String later = eventually("/metrics", page -> page.contains("member_up{watched=\"kv\",member=\"m2\"} 1"));
+        String later = eventually("/metrics", page -> page.contains("member_up{member=\"m2\",watched=\"kv\"} 1"));
         assertThat(agent.members.get(0).connections()).isEqualTo(connections);
         assertThat(later).contains("quorumwatch_config_reloads_total{result=\"ok\"} 0");
     }
@@ -134,7 +134,7 @@ class AgentDiscoveryVertxTest {
     void aMemberThatIsDownAndTakenOutLeavesNoAlarmBehind() throws Exception {
         names(0, 1, 2);
         start(", thresholds: {member-down: {warning: 0s}}");
-        String unused = eventually("/metrics", page -> page.contains("member_up{watched=\"kv\",member=\"m2\"} 1"));
+        String unused = eventually("/metrics", page -> page.contains("member_up{member=\"m2\",watched=\"kv\"} 1"));
         agent.members.get(2).die();
         String down = eventually("/health/kv/member", body -> body.contains("member-down"));
         assertThat(down).contains("m2");
@@ -149,7 +149,7 @@ class AgentDiscoveryVertxTest {
     void aReloadKeepsWhatIsDiscovered() throws Exception {
         names(0, 1);
         start("");
-        String unused = eventually("/metrics", page -> page.contains("member_up{watched=\"kv\",member=\"m1\"} 1"));
+        String unused = eventually("/metrics", page -> page.contains("member_up{member=\"m1\",watched=\"kv\"} 1"));
         int connections = agent.members.get(0).connections();
 
         agent.reload(discovered(

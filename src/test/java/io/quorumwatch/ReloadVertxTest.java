@@ -120,7 +120,7 @@ class ReloadVertxTest {
 
         agent.reload(kv("") + "maintenance: [{members: [m2], until: 2999-01-01T00:00:00Z}]\n");
         eventuallySays("/api/v1/incidents", "\"held_back_by\":\"planned-work\"");
-        eventuallySays("/metrics", "quorumwatch_condition_planned{watched=\"kv\",condition=\"member-down\"} 1");
+        eventuallySays("/metrics", "quorumwatch_condition_planned{condition=\"member-down\",watched=\"kv\"} 1");
 
         agent.reload(kv(""));
         eventuallySaysNoMore("/api/v1/incidents", "planned-work");

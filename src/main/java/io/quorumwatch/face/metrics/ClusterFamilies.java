@@ -11,7 +11,6 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.bus.Word;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.health.MemberState;
 import java.time.Instant;
@@ -25,19 +24,12 @@ import org.jspecify.annotations.Nullable;
 /** How each family of a cluster is read off its ledger. */
 final class ClusterFamilies {
 
-    /** Writes one family of one cluster. */
+    /** Collects one family of one cluster. */
     private interface Family {
-        void write(PageWriter page, ClusterMeters cluster, Instant now);
+        void collect(FamilySamples samples, ClusterMeters cluster, Instant now);
     }
 
     private static final Map<MetricNames, Family> FAMILIES = new EnumMap<>(MetricNames.class);
-
-    private static final LabelText RESULT_OK = LabelText.of("result", "ok");
-    private static final Map<ScrapeFailure, LabelText> RESULT = texts("result", ScrapeFailure.class);
-    private static final Map<VerdictState, LabelText> TO = texts("to", VerdictState.class);
-    private static final Map<Severity, LabelText> SEVERITY = texts("severity", Severity.class);
-    private static final Map<MemberState, LabelText> ROLE = texts("role", MemberState.class);
-    private static final Map<Signal, LabelText> SIGNAL = texts("signal", Signal.class);
 
     static {
         FAMILIES.put(MetricNames.CONDITION_FIRING, ClusterFamilies::conditionFiring);
@@ -45,7 +37,7 @@ final class ClusterFamilies {
         FAMILIES.put(MetricNames.CONDITION_PLANNED, ClusterFamilies::conditionPlanned);
         FAMILIES.put(MetricNames.MEMBER_UP, ClusterFamilies::memberUp);
         FAMILIES.put(MetricNames.MEMBER_ROLE, ClusterFamilies::memberRole);
-        FAMILIES.put(MetricNames.LEADERS, LeadersFamily::write);
+        FAMILIES.put(MetricNames.LEADERS, LeadersFamily::collect);
         FAMILIES.put(MetricNames.LEADER_CHANGES, ClusterFamilies::leaderChanges);
         FAMILIES.put(MetricNames.BONDS, signal(Signal.BONDS));
         FAMILIES.put(MetricNames.LINK_UP, ClusterFamilies::linkUp);
@@ -70,23 +62,23 @@ final class ClusterFamilies {
 
     private ClusterFamilies() {}
 
-    static void write(MetricNames name, PageWriter page, ClusterMeters cluster, Instant now) {
+    static void collect(MetricNames name, FamilySamples samples, ClusterMeters cluster, Instant now) {
         Family family = FAMILIES.get(name);
         if (family != null) {
-            family.write(page, cluster, now);
+            family.collect(samples, cluster, now);
         }
     }
 
-    private static void conditionFiring(PageWriter page, ClusterMeters cluster, Instant now) {
-        for (ConditionLedger condition : cluster.conditions().values()) {
+    private static void conditionFiring(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        cluster.conditions().forEach((key, condition) -> {
             Optional<Severity> firing = condition.firing(now);
             firing.or(() -> condition.calm(now))
-                    .ifPresent(severity ->
-                            page.sample(condition.labels(), text(SEVERITY, severity), firing.isPresent() ? 1 : 0));
-        }
+                    .ifPresent(
+                            severity -> samples.add(firing.isPresent() ? 1 : 0, cluster.name(), key, severity.word()));
+        });
     }
 
-    private static void conditionPlanned(PageWriter page, ClusterMeters cluster, Instant now) {
+    private static void conditionPlanned(FamilySamples samples, ClusterMeters cluster, Instant now) {
         Incident open = cluster.incident();
         if (open == null) {
             return;
@@ -98,76 +90,79 @@ final class ClusterFamilies {
             }
         }
         planned.forEach((condition, all) -> {
-            ConditionLedger ledger = cluster.conditions().get(condition);
-            if (ledger != null) {
-                page.sample(ledger.labels(), all ? 1 : 0);
+            if (cluster.judges(condition)) {
+                samples.add(all ? 1 : 0, cluster.name(), condition);
             }
         });
     }
 
-    private static void conditionTransitions(PageWriter page, ClusterMeters cluster, Instant now) {
-        for (ConditionLedger condition : cluster.conditions().values()) {
-            TO.forEach((state, to) -> page.sample(condition.labels(), to, condition.transitions(state)));
-        }
+    private static void conditionTransitions(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        cluster.conditions().forEach((key, condition) -> {
+            for (VerdictState to : VerdictState.values()) {
+                samples.add(condition.transitions(to), cluster.name(), key, to.word());
+            }
+        });
     }
 
-    private static void memberUp(PageWriter page, ClusterMeters cluster, Instant now) {
+    private static void memberUp(FamilySamples samples, ClusterMeters cluster, Instant now) {
         for (MemberReading reading : cluster.readings(now)) {
-            page.sample(labels(cluster, reading), reading.seen() ? 1 : 0);
+            samples.add(reading.seen() ? 1 : 0, cluster.name(), reading.member());
         }
     }
 
-    private static void memberRole(PageWriter page, ClusterMeters cluster, Instant now) {
+    private static void memberRole(FamilySamples samples, ClusterMeters cluster, Instant now) {
         for (MemberReading reading : cluster.readings(now)) {
             if (cluster.elects(reading)) {
                 MemberState present = cluster.state(reading, now);
-                ROLE.forEach((role, text) -> page.sample(labels(cluster, reading), text, role == present ? 1 : 0));
-            }
-        }
-    }
-
-    private static void leaderChanges(PageWriter page, ClusterMeters cluster, Instant now) {
-        if (cluster.judges(Condition.LEADER_CHURN.key())) {
-            page.sample(cluster.labels(), cluster.leaderChanges());
-        }
-    }
-
-    /** Peers by configured name only: any other identity would be a label without bounds. */
-    private static void linkUp(PageWriter page, ClusterMeters cluster, Instant now) {
-        for (MemberReading reading : cluster.readings(now)) {
-            for (String peer : cluster.members().keySet()) {
-                Boolean up = reading.links().get(peer);
-                if (up != null) {
-                    page.sample(labels(cluster, reading).and("peer", peer), up ? 1 : 0);
+                for (MemberState role : MemberState.values()) {
+                    samples.add(role == present ? 1 : 0, cluster.name(), reading.member(), role.word());
                 }
             }
         }
     }
 
-    private static void roundsFinalized(PageWriter page, ClusterMeters cluster, Instant now) {
-        if (cluster.judges(Condition.ROUND_STALL.key())) {
-            page.sample(cluster.labels(), cluster.rounds().finalized());
+    private static void leaderChanges(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        if (cluster.judges(Condition.LEADER_CHURN.key())) {
+            samples.add(cluster.leaderChanges(), cluster.name());
         }
     }
 
-    private static void roundAge(PageWriter page, ClusterMeters cluster, Instant now) {
+    /** Peers by configured name only: any other identity would be a label without bounds. */
+    private static void linkUp(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        for (MemberReading reading : cluster.readings(now)) {
+            reading.links().forEach((peer, up) -> {
+                if (cluster.members().contains(peer)) {
+                    samples.add(up ? 1 : 0, cluster.name(), reading.member(), peer);
+                }
+            });
+        }
+    }
+
+    private static void roundsFinalized(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        if (cluster.judges(Condition.ROUND_STALL.key())) {
+            samples.add(cluster.rounds().finalized(), cluster.name());
+        }
+    }
+
+    private static void roundAge(FamilySamples samples, ClusterMeters cluster, Instant now) {
         Instant last = cluster.rounds().lastAt();
         if (last != null && cluster.verdict(Condition.ROUND_STALL.key(), null, now) != null) {
-            page.sample(cluster.labels(), Math.max(0, seconds(last, now)));
+            samples.add(Math.max(0, seconds(last, now)), cluster.name());
         }
     }
 
-    private static void roundInterval(PageWriter page, ClusterMeters cluster, Instant now) {
+    private static void roundInterval(FamilySamples samples, ClusterMeters cluster, Instant now) {
         if (cluster.judges(Condition.ROUND_STALL.key())) {
-            page.histogram(cluster.labels(), cluster.rounds().intervals());
+            samples.add(cluster.rounds().intervals(), cluster.name());
         }
     }
 
-    private static void incidentsOpen(PageWriter page, ClusterMeters cluster, Instant now) {
+    private static void incidentsOpen(FamilySamples samples, ClusterMeters cluster, Instant now) {
         if (cluster.knowsIncidents()) {
             Incident open = cluster.incident();
-            SEVERITY.forEach((severity, text) ->
-                    page.sample(cluster.labels(), text, open != null && open.severity() == severity ? 1 : 0));
+            for (Severity severity : Severity.values()) {
+                samples.add(open != null && open.severity() == severity ? 1 : 0, cluster.name(), severity.word());
+            }
         }
     }
 
@@ -176,65 +171,67 @@ final class ClusterFamilies {
         return cluster.members().isEmpty();
     }
 
-    private static void scrapeDuration(PageWriter page, ClusterMeters cluster, Instant now) {
+    private static void scrapeDuration(FamilySamples samples, ClusterMeters cluster, Instant now) {
         if (!looksAtNobody(cluster)) {
-            page.histogram(cluster.labels(), cluster.scrapeDuration());
+            samples.add(cluster.scrapeDuration(), cluster.name());
         }
     }
 
-    private static void scrapes(PageWriter page, ClusterMeters cluster, Instant now) {
+    private static void scrapes(FamilySamples samples, ClusterMeters cluster, Instant now) {
         if (looksAtNobody(cluster)) {
             return;
         }
-        page.sample(cluster.labels(), RESULT_OK, cluster.successfulLooks());
-        RESULT.forEach((failure, text) -> page.sample(cluster.labels(), text, cluster.looks(failure)));
-    }
-
-    private static void scrapeBytes(PageWriter page, ClusterMeters cluster, Instant now) {
-        if (cluster.bytes() >= 0) {
-            page.sample(cluster.labels(), cluster.bytes());
+        samples.add(cluster.successfulLooks(), cluster.name(), "ok");
+        for (ScrapeFailure failure : ScrapeFailure.values()) {
+            samples.add(cluster.looks(failure), cluster.name(), failure.word());
         }
     }
 
-    private static void signalAge(PageWriter page, ClusterMeters cluster, Instant now) {
-        SIGNAL.forEach((signal, text) -> {
+    private static void scrapeBytes(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        if (cluster.bytes() >= 0) {
+            samples.add(cluster.bytes(), cluster.name());
+        }
+    }
+
+    private static void signalAge(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        for (Signal signal : Signal.values()) {
             Instant said = cluster.saidAt(signal);
             if (said != null) {
-                page.sample(cluster.labels(), text, Math.max(0, seconds(said, now)));
+                samples.add(Math.max(0, seconds(said, now)), cluster.name(), signal.word());
             }
-        });
+        }
     }
 
     private static Family signal(Signal signal) {
-        return (page, cluster, now) -> {
+        return (samples, cluster, now) -> {
             for (MemberReading reading : cluster.readings(now)) {
                 if (reading.signals().has(signal)) {
-                    page.sample(labels(cluster, reading), reading.signals().get(signal));
+                    samples.add(reading.signals().get(signal), cluster.name(), reading.member());
                 }
             }
         };
     }
 
     /** None while nobody can tell: 0 would be an alarm. */
-    private static void failureTolerance(PageWriter page, ClusterMeters cluster, Instant now) {
+    private static void failureTolerance(FamilySamples samples, ClusterMeters cluster, Instant now) {
         Verdict margin = cluster.verdict(Condition.QUORUM_MARGIN.key(), null, now);
         if (margin != null && margin.state() != VerdictState.UNKNOWN) {
-            number(margin, Figures.FAILURE_TOLERANCE).ifPresent(value -> page.sample(cluster.labels(), value));
+            number(margin, Figures.FAILURE_TOLERANCE).ifPresent(value -> samples.add(value, cluster.name()));
         }
     }
 
     private static Family figure(String condition, String figure) {
-        return (page, cluster, now) ->
-                number(cluster.verdict(condition, null, now), figure).ifPresent(v -> page.sample(cluster.labels(), v));
+        return (samples, cluster, now) ->
+                number(cluster.verdict(condition, null, now), figure).ifPresent(v -> samples.add(v, cluster.name()));
     }
 
     /** A member that is down has no figures, whatever its judge said last. */
     private static Family memberFigure(String condition, String figure) {
-        return (page, cluster, now) -> {
+        return (samples, cluster, now) -> {
             for (MemberReading reading : cluster.readings(now)) {
                 if (reading.seen()) {
                     number(cluster.verdict(condition, reading.member(), now), figure)
-                            .ifPresent(value -> page.sample(labels(cluster, reading), value));
+                            .ifPresent(value -> samples.add(value, cluster.name(), reading.member()));
                 }
             }
         };
@@ -244,21 +241,5 @@ final class ClusterFamilies {
         return verdict != null && verdict.evidence().get(figure) instanceof Number number
                 ? Optional.of(number.doubleValue())
                 : Optional.empty();
-    }
-
-    private static LabelText labels(ClusterMeters cluster, MemberReading reading) {
-        return cluster.members().getOrDefault(reading.member(), LabelText.NONE);
-    }
-
-    private static <E extends Enum<E>> LabelText text(Map<E, LabelText> texts, E constant) {
-        return texts.getOrDefault(constant, LabelText.NONE);
-    }
-
-    private static <E extends Enum<E> & Word> Map<E, LabelText> texts(String label, Class<E> type) {
-        Map<E, LabelText> texts = new EnumMap<>(type);
-        for (E constant : type.getEnumConstants()) {
-            texts.put(constant, LabelText.of(label, constant.word()));
-        }
-        return texts;
     }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,6 @@ final class ClusterMeters {
 
     private static final Signal[] SIGNALS = Signal.values();
 
-    private final LabelText labels;
-    private final SortedMap<String, LabelText> members = new TreeMap<>();
     private final Map<String, MemberReading> readings = new HashMap<>();
     private final Map<String, MemberReading> pagesBefore = new HashMap<>();
     private final SortedMap<String, ConditionLedger> conditions = new TreeMap<>();
@@ -44,26 +43,28 @@ final class ClusterMeters {
 
     ClusterMeters(MeteredCluster cluster) {
         this.cluster = cluster;
-        this.labels = LabelText.of("watched", cluster.name());
-        expect(cluster);
+        addConditions();
     }
 
     /** Takes over a changed configuration: what has left is forgotten, what has come begins at 0. */
     void expect(MeteredCluster changed) {
+        if (changed.equals(cluster)) {
+            return;
+        }
         cluster = changed;
-        members.keySet().retainAll(changed.members());
-        changed.members().forEach(member -> members.computeIfAbsent(member, name -> labels.and("member", name)));
         readings.keySet().retainAll(changed.members());
         pagesBefore.keySet().retainAll(changed.members());
         leaders.keepMembers(changed.members());
         conditions.keySet().retainAll(changed.conditions());
-        changed.conditions()
-                .forEach(key ->
-                        conditions.computeIfAbsent(key, name -> new ConditionLedger(labels.and("condition", name))));
+        addConditions();
+    }
+
+    private void addConditions() {
+        cluster.conditions().forEach(key -> conditions.computeIfAbsent(key, name -> new ConditionLedger()));
     }
 
     void reading(MemberReading reading) {
-        if (!members.containsKey(reading.member())) {
+        if (!members().contains(reading.member())) {
             return;
         }
         MemberReading last = readings.put(reading.member(), reading);
@@ -106,10 +107,6 @@ final class ClusterMeters {
         open = incident.resolved() ? null : incident;
     }
 
-    LabelText labels() {
-        return labels;
-    }
-
     String name() {
         return cluster.name();
     }
@@ -119,9 +116,8 @@ final class ClusterMeters {
         return cluster.electoralRoles().contains(reading.role());
     }
 
-    /** The label pairs of each member by its name. */
-    SortedMap<String, LabelText> members() {
-        return members;
+    Set<String> members() {
+        return cluster.members();
     }
 
     /** The member's last reading; null when there is none or it is too old to stand for the member. */
@@ -135,8 +131,8 @@ final class ClusterMeters {
     }
 
     List<MemberReading> readings(Instant now) {
-        List<MemberReading> present = new ArrayList<>(members.size());
-        for (String member : members.keySet()) {
+        List<MemberReading> present = new ArrayList<>(members().size());
+        for (String member : members()) {
             MemberReading reading = reading(member, now);
             if (reading != null) {
                 present.add(reading);

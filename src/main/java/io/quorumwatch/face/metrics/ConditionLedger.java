@@ -21,21 +21,11 @@ final class ConditionLedger {
     /** More links than any committee that we know of has; what is beyond is judged, but not shown. */
     private static final int MOST_SUBJECTS = 4096;
 
-    private final LabelText labels;
-
     /** On the cluster as a whole, which is all that most conditions are judged for. */
     private @Nullable LastWord whole;
 
     private Map<String, LastWord> bySubject = Map.of();
     private final long[] transitions = new long[VerdictState.values().length];
-
-    ConditionLedger(LabelText labels) {
-        this.labels = labels;
-    }
-
-    LabelText labels() {
-        return labels;
-    }
 
     void verdict(Verdict verdict) {
         if (verdict.state() != verdict.previous()) {

@@ -1,5 +1,8 @@
 package io.quorumwatch.face.metrics;
 
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import java.util.Arrays;
+
 /** A distribution over hand-picked bounds. Not for use by several threads. */
 final class Histogram {
 
@@ -26,18 +29,10 @@ final class Histogram {
         sum += value * times;
     }
 
-    int buckets() {
-        return counts.length;
-    }
-
-    /** The bucket's upper bound, infinite for the last. */
-    double bound(int bucket) {
-        return bucket < bounds.length ? bounds[bucket] : Double.POSITIVE_INFINITY;
-    }
-
-    /** What was observed in this bucket alone. */
-    long count(int bucket) {
-        return counts[bucket];
+    ClassicHistogramBuckets buckets() {
+        double[] upperBounds = Arrays.copyOf(bounds, counts.length);
+        upperBounds[bounds.length] = Double.POSITIVE_INFINITY;
+        return ClassicHistogramBuckets.of(upperBounds, counts);
     }
 
     double sum() {

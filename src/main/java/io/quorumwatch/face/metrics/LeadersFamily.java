@@ -19,7 +19,7 @@ final class LeadersFamily {
 
     private LeadersFamily() {}
 
-    static void write(PageWriter page, ClusterMeters cluster, Instant now) {
+    static void collect(FamilySamples samples, ClusterMeters cluster, Instant now) {
         boolean known = false;
         boolean gone = false;
         boolean hidden = false;
@@ -39,7 +39,7 @@ final class LeadersFamily {
         }
         boolean leaderless = known && !hidden && (gone || !heard);
         if (leaders > 0 || leaderless || lacksLeader(cluster.verdict(Condition.LEADER_ABSENT.key(), null, now))) {
-            page.sample(cluster.labels(), leaders);
+            samples.add(leaders, cluster.name());
         }
     }
 

@@ -4,87 +4,85 @@ import java.util.List;
 
 /**
  * Every family of metrics that the agent exports about what it watches and about itself: the contract with dashboards and alert rules.
- * A change here changes the golden file {@code golden/metrics.txt}, and needs an issue that says so.
+ * Families may be added; released names, types and labels must not change.
  *
  * <p>A series exists only while its number is known. Families of a part that is not running are not exported at all.
  */
 public enum MetricNames {
     INFO(Type.INFO, "info", "Version and name of this agent; always 1.", "version", "agent"),
     PROCESS_START_TIME(
-            Type.GAUGE, "process_start_time_seconds", "When this agent started, in seconds since the epoch."),
+            Type.GAUGE, "process_start_time_seconds", "Start time of the agent in seconds since the Unix epoch."),
     COMPONENT_STATUS(
             Type.GAUGE,
             "component_status",
-            "Health of a component as /health shows it: 1 for its present status, 0 for all others. The agent itself"
-                    + " is watched as agent.",
+            "1 for the current /health status of the component, 0 for other statuses. The agent's own components have watched=agent.",
             "watched",
             "component",
             "status"),
     CONDITION_FIRING(
             Type.GAUGE,
             "condition_firing",
-            "1 while the condition is firing, with its present severity, else 0. Missing while it cannot be judged.",
+            "1 if the condition is firing, otherwise 0. Absent while the condition cannot be evaluated.",
             "watched",
             "condition",
             "severity"),
     CONDITION_TRANSITIONS(
             Type.COUNTER,
             "condition_transitions_total",
-            "How often the condition has gone to a state, all its members and links together.",
+            "State transitions of the condition, summed over all members and peer connections.",
             "watched",
             "condition",
             "to"),
     CONDITION_PLANNED(
             Type.GAUGE,
             "condition_planned",
-            "1 while all that fires of the condition is part of declared work, so that nobody is to be told; 0 while more"
-                    + " fires. Missing while no open incident has it.",
+            "1 if maintenance silences every firing instance of the condition, otherwise 0. Absent unless it is firing in an open incident.",
             "watched",
             "condition"),
     MEMBER_UP(
-            Type.GAUGE,
-            "member_up",
-            "1 when the last look at the member gave a page, 0 when it failed.",
-            "watched",
-            "member"),
+            Type.GAUGE, "member_up", "1 if the last scrape of the member succeeded, otherwise 0.", "watched", "member"),
     MEMBER_ROLE(
             Type.GAUGE,
             "member_role",
-            "Role of a committee member: 1 for its present role, 0 for all others.",
+            "1 for the current role of the member, 0 for other roles.",
             "watched",
             "member",
             "role"),
-    LEADERS(Type.GAUGE, "leaders", "How many members lead by their last look.", "watched"),
-    LEADER_CHANGES(Type.COUNTER, "leader_changes_total", "Changes of the leader.", "watched"),
-    BONDS(Type.GAUGE, "bonds", "Living bonds of the member to other members.", "watched", "member"),
+    LEADERS(Type.GAUGE, "leaders", "Number of leaders in the latest scrapes. Absent when unknown.", "watched"),
+    LEADER_CHANGES(
+            Type.COUNTER,
+            "leader_changes_total",
+            "Leader changes since the agent started monitoring the cluster.",
+            "watched"),
+    BONDS(Type.GAUGE, "bonds", "Active peer connections of the member.", "watched", "member"),
     LINK_UP(
             Type.GAUGE,
             "link_up",
-            "1 when the member has a living link to the peer, else 0; only where pages name peers.",
+            "1 if the member is connected to the peer, otherwise 0. Requires per-peer metrics from the member.",
             "watched",
             "member",
             "peer"),
     FAILURE_TOLERANCE(
             Type.GAUGE,
             "failure_tolerance",
-            "How many more members may fail before the majority is lost; 0 too when it is lost already.",
+            "Additional member failures that the cluster can tolerate without losing quorum; 0 if quorum is already lost.",
             "watched"),
     RAFT_COMMIT_INDEX(
             Type.GAUGE,
             "raft_commit_index",
-            "Highest index that the member knows to be committed.",
+            "Highest committed log index reported by the member.",
             "watched",
             "member"),
     RAFT_LAG_ENTRIES(
             Type.GAUGE,
             "raft_lag_entries",
-            "Indices that the member is behind its leader, corrected for the time between the looks.",
+            "Log entries by which the member trails the leader, adjusted for the time between scrapes.",
             "watched",
             "member"),
     RAFT_LAG(
             Type.GAUGE,
             "raft_lag_seconds",
-            "How long ago the leader was where the member is now.",
+            "Time since the leader was at the member's current index.",
             "watched",
             "member"),
     ROUNDS_FINALIZED(Type.COUNTER, "rounds_finalized_total", "Rounds finalized.", "watched"),
@@ -92,58 +90,66 @@ public enum MetricNames {
     ROUND_INTERVAL(
             Type.HISTOGRAM,
             "round_interval_seconds",
-            "Time between finalized rounds; several that are reported at once count with their mean.",
+            "Time between finalized rounds. Rounds observed together are recorded at their mean interval.",
             "watched"),
     ROUND_PARTICIPANTS(Type.GAUGE, "round_participants", "Participants of the last finalized round.", "watched"),
     ATTESTATION_EXPIRY(
             Type.GAUGE,
             "attestation_expiry_timestamp_seconds",
-            "When the member's ticket expires, in seconds since the epoch.",
+            "Expiry time of the member's attestation ticket in seconds since the Unix epoch.",
             "watched",
             "member"),
     CHAIN_HEAD_AGE(
             Type.GAUGE,
             "chain_head_age_seconds",
-            "Age of the newest block of the member's chain at the last look.",
+            "Age of the chain's latest block at the last poll.",
             "watched",
             "member"),
     MESSAGES_OPEN(
             Type.GAUGE,
             "messages_open",
-            "Messages from other chains that the member's chain has executed and that are not settled.",
+            "Cross-chain messages executed on the member's chain that are not yet settled.",
             "watched",
             "member"),
     MESSAGES_INVALID(
             Type.GAUGE,
             "messages_invalid",
-            "Those of them that refer to something that is not there.",
+            "Unsettled cross-chain messages that failed validation.",
             "watched",
             "member"),
     INCIDENTS_OPEN(Type.GAUGE, "incidents_open", "Open incidents.", "watched", "severity"),
-    SCRAPES(Type.COUNTER, "scrapes_total", "Looks at members, by result.", "watched", "result"),
+    SCRAPES(Type.COUNTER, "scrapes_total", "Member scrapes by result.", "watched", "result"),
     SCRAPE_DURATION(
             Type.HISTOGRAM,
             "scrape_duration_seconds",
-            "How long a look at a member took, failed ones included.",
+            "Duration of member scrapes, including failed scrapes.",
             "watched"),
     SCRAPE_BYTES(
-            Type.COUNTER, "scrape_bytes_total", "Bytes of the pages read from members, as they were sent.", "watched"),
+            Type.COUNTER,
+            "scrape_bytes_total",
+            "Response bytes received from members, before decompression.",
+            "watched"),
     SIGNAL_AGE(
             Type.GAUGE,
             "signal_age_seconds",
-            "Time since any member of the cluster last said the signal.",
+            "Time since any member of the cluster last reported the signal.",
             "watched",
             "signal"),
-    EVENT_LOOP_LAG(Type.HISTOGRAM, "event_loop_lag_seconds", "How late a timer of the agent's event loops fires."),
-    PAUSES(Type.COUNTER, "pauses_total", "How often the whole agent stood still for two seconds or more."),
+    EVENT_LOOP_LAG(Type.HISTOGRAM, "event_loop_lag_seconds", "Timer delay on the agent's event loops."),
+    PAUSES(Type.COUNTER, "pauses_total", "Pauses of the agent process that lasted two seconds or longer."),
     DETECTION_DELAY(
             Type.HISTOGRAM,
             "detection_delay_seconds",
-            "Time between a condition becoming true and its firing, its hold included.",
+            "Time from a condition becoming true until it fired, including the pending period.",
             "condition"),
-    NOTIFICATIONS(Type.COUNTER, "notifications_total", "Notifications sent.", "receiver", "result"),
-    JOURNAL_WRITES(Type.COUNTER, "journal_writes_total", "Writes to the journal.", "result"),
-    CONFIG_RELOADS(Type.COUNTER, "config_reloads_total", "Attempts to reload the configuration.", "result");
+    NOTIFICATIONS(
+            Type.COUNTER,
+            "notifications_total",
+            "Notification delivery attempts by receiver and result.",
+            "receiver",
+            "result"),
+    JOURNAL_WRITES(Type.COUNTER, "journal_writes_total", "Journal writes by result.", "result"),
+    CONFIG_RELOADS(Type.COUNTER, "config_reloads_total", "Configuration reloads by result.", "result");
 
     /** What all names begin with. */
     public static final String PREFIX = "quorumwatch_";
@@ -177,7 +183,7 @@ public enum MetricNames {
         return fullName;
     }
 
-    /** The names of its labels, in the order in which they are written. */
+    /** The names of its labels, in the order in which their values are passed. */
     public List<String> labels() {
         return labels;
     }

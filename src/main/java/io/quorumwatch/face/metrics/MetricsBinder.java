@@ -1,6 +1,8 @@
 package io.quorumwatch.face.metrics;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.HealthReport;
@@ -21,12 +23,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds the ledger from the bus and writes pages of it, all on its own event loop. Once it is deployed, its methods may be called from
- * any thread.
+ * Updates the ledger from the event bus and keeps it registered as a collector while deployed. Its methods may then be called
+ * from any thread.
  */
 public final class MetricsBinder extends VerticleBase implements MetricsPages {
 
@@ -34,16 +38,18 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
     private final PrometheusMeterRegistry registry;
     private final AgentClock clock;
     private final Map<String, List<MessageConsumer<?>>> subscriptions = new HashMap<>();
+    private final List<MultiCollector> included = new CopyOnWriteArrayList<>();
     private Collection<MeteredCluster> watched;
     private volatile @Nullable PageQueue pages;
+    private @Nullable CollectorRegistration registration;
 
     /**
      * Subscribes to nothing before it is deployed.
      *
      * @param ledger belongs to the verticle from then on
      * @param watched what is watched at first
-     * @param registry whose families follow the ledger's own
-     * @param clock the time at which ages are counted, and how long a page takes
+     * @param registry receives the agent's families, and is what {@link #page} renders
+     * @param clock the time at which ages are counted
      */
     public MetricsBinder(
             MetricsLedger ledger,
@@ -62,7 +68,8 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
         var health = bus.<HealthReport>localConsumer(Addresses.HEALTH, message -> ledger.health(message.body()));
         var doubt = bus.<AgentDoubt>localConsumer(Addresses.DOUBT, message -> ledger.doubt(message.body()));
         var incidents = bus.<Incident>localConsumer(Addresses.INCIDENT, message -> ledger.incident(message.body()));
-        pages = new PageQueue(context, ledger, registry, clock);
+        registration = CollectorRegistration.register(registry, this::collect);
+        pages = new PageQueue(context, registration.registry());
         return Future.all(health.completion(), doubt.completion(), incidents.completion(), subscribe());
     }
 
@@ -72,6 +79,9 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
         pages = null;
         if (queue != null) {
             queue.close();
+        }
+        if (registration != null) {
+            registration.unregister();
         }
         return Future.succeededFuture();
     }
@@ -98,20 +108,30 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
         return OnContext.run(context, () -> queue.ask(format, gzip));
     }
 
+    /** Exports the families of another thread-safe collector together with the ledger's. May be called before deployment. */
+    public void include(MultiCollector collector) {
+        included.add(collector);
+    }
+
+    private MetricSnapshots collect() {
+        return new MetricSnapshots(Stream.concat(
+                        ledger.collect(clock.wall()).stream(),
+                        included.stream().flatMap(collector -> collector.collect().stream()))
+                .toList());
+    }
+
     private Future<Void> subscribe() {
         ledger.expect(watched);
-        for (MeteredCluster cluster : watched) {
-            if (!subscriptions.containsKey(cluster.name())) {
-                ledger.followsIncidents(cluster.name());
-            }
-        }
+
         List<Future<?>> changes = new ArrayList<>();
         Set<String> gone = new HashSet<>(subscriptions.keySet());
         for (MeteredCluster cluster : watched) {
-            gone.remove(cluster.name());
-            subscriptions
-                    .computeIfAbsent(cluster.name(), this::consumers)
-                    .forEach(consumer -> changes.add(consumer.completion()));
+            if (!gone.remove(cluster.name())) {
+                ledger.followsIncidents(cluster.name());
+                subscriptions
+                        .computeIfAbsent(cluster.name(), this::consumers)
+                        .forEach(consumer -> changes.add(consumer.completion()));
+            }
         }
         for (String cluster : gone) {
             subscriptions.getOrDefault(cluster, List.of()).forEach(consumer -> changes.add(consumer.unregister()));

@@ -1,6 +1,5 @@
 package io.quorumwatch.face.metrics;
 
-import io.quorumwatch.face.metrics.MetricNames.Type;
 import org.jspecify.annotations.Nullable;
 
 /** The two formats that {@code /metrics} speaks. */
@@ -19,15 +18,6 @@ public enum MetricsFormat {
     /** The value of {@code Content-Type}. */
     public String contentType() {
         return contentType;
-    }
-
-    /** The family's name in its head; OpenMetrics keeps the suffix for the samples. */
-    String familyName(MetricNames family) {
-        String name = family.fullName();
-        if (this == TEXT || (family.type() != Type.COUNTER && family.type() != Type.INFO)) {
-            return name;
-        }
-        return name.substring(0, name.lastIndexOf('_'));
     }
 
     /**

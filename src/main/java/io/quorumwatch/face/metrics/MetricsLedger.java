@@ -1,5 +1,6 @@
 package io.quorumwatch.face.metrics;
 
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
@@ -10,37 +11,26 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that the metrics page tells. Messages of clusters and members that are not expected are ignored, so that labels are
- * bounded by the configuration whatever arrives. Pure: time comes with the messages and with {@link #page}. Not for use by several
- * threads.
+ * bounded by the configuration whatever arrives. One thread updates it and any thread may collect. Each cluster has
+ * its own lock, so an update waits at most for the snapshot of one cluster.
  */
 public final class MetricsLedger {
 
-    private static final Map<HealthStatus, LabelText> STATUS = new EnumMap<>(HealthStatus.class);
-
-    static {
-        for (HealthStatus status : HealthStatus.values()) {
-            STATUS.put(status, LabelText.of("status", status.word()));
-        }
-    }
-
     private final AgentLedger agent;
-    private final Map<String, ClusterMeters> clusters = new HashMap<>();
-
-    /** In the order of their names, as a page tells of them. */
-    private List<ClusterMeters> inOrder = List.of();
-
-    private @Nullable HealthReport health;
+    private final Map<String, ClusterMeters> clusters = new ConcurrentHashMap<>();
+    private volatile @Nullable HealthReport health;
 
     /**
      * @param version the agent's version
@@ -51,22 +41,19 @@ public final class MetricsLedger {
         this.agent = new AgentLedger(version, agent, startedAt);
         count(MetricNames.CONFIG_RELOADS, 0, "ok");
         count(MetricNames.CONFIG_RELOADS, 0, "failed");
+        count(MetricNames.PAUSES, 0);
     }
 
     /** Says what is watched from now on. Clusters and members that are not named any more lose all their series at once. */
     public void expect(Collection<MeteredCluster> watched) {
         clusters.keySet().retainAll(watched.stream().map(MeteredCluster::name).collect(Collectors.toSet()));
         for (MeteredCluster cluster : watched) {
-            ClusterMeters known = clusters.get(cluster.name());
-            if (known == null) {
+            if (!clusters.containsKey(cluster.name())) {
                 clusters.put(cluster.name(), new ClusterMeters(cluster));
             } else {
-                known.expect(cluster);
+                in(cluster.name(), meters -> meters.expect(cluster));
             }
         }
-        inOrder = clusters.values().stream()
-                .sorted(Comparator.comparing(ClusterMeters::name))
-                .toList();
     }
 
     public void reading(MemberReading reading) {
@@ -88,7 +75,7 @@ public final class MetricsLedger {
 
     public void doubt(AgentDoubt doubt) {
         if (doubt.reason().equals(AgentDoubt.PAUSED)) {
-            agent.paused();
+            count(MetricNames.PAUSES, 1);
         }
     }
 
@@ -127,41 +114,38 @@ public final class MetricsLedger {
         agent.forget(family, firstLabelValue);
     }
 
-    /** Begins a page as of the given time. The ledger may change between its slices; each family of a cluster is written at once. */
-    PageRendering page(MetricsFormat format, Instant now) {
-        return new PageRendering(this, inOrder, new PageWriter(format), now);
-    }
-
-    void writeAgent(MetricNames family, PageWriter page) {
-        agent.write(family, page);
-        if (family == MetricNames.COMPONENT_STATUS) {
-            writeComponents(ClusterConfig.AGENT, LabelText.of("watched", ClusterConfig.AGENT), page);
+    /** Takes a snapshot of all families. The series of one cluster are consistent with each other. */
+    MetricSnapshots collect(Instant now) {
+        Map<MetricNames, FamilySamples> families = new EnumMap<>(MetricNames.class);
+        for (MetricNames family : MetricNames.values()) {
+            families.put(family, new FamilySamples(family));
         }
-    }
-
-    void writeCluster(MetricNames family, PageWriter page, ClusterMeters cluster, Instant now) {
-        if (family == MetricNames.COMPONENT_STATUS) {
-            if (cluster.name().equals(ClusterConfig.AGENT)) {
-                return;
-            }
-            writeComponents(cluster.name(), cluster.labels(), page);
-        } else {
-            ClusterFamilies.write(family, page, cluster, now);
+        families.forEach(agent::collect);
+        collectComponents(Objects.requireNonNull(families.get(MetricNames.COMPONENT_STATUS)));
+        // The library sorts samples by their labels, which is cheaper when they are partly in order.
+        for (String watched : new TreeSet<>(clusters.keySet())) {
+            in(
+                    watched,
+                    cluster -> families.forEach(
+                            (family, samples) -> ClusterFamilies.collect(family, samples, cluster, now)));
         }
+        return new MetricSnapshots(families.values().stream()
+                .map(FamilySamples::snapshot)
+                .filter(snapshot -> !snapshot.getDataPoints().isEmpty())
+                .toList());
     }
 
-    /** Components are sorted by name, so those of one owner stand between {@code owner/} and {@code owner0}, the next character. */
-    private void writeComponents(String owner, LabelText watched, PageWriter page) {
+    private void collectComponents(FamilySamples samples) {
         HealthReport report = health;
         if (report == null) {
             return;
         }
-        for (ComponentHealth component :
-                report.components().subMap(owner + '/', owner + '0').values()) {
-            String name = component.name().substring(owner.length() + 1);
-            if (name.indexOf('/') < 0) {
-                LabelText labels = watched.and("component", name);
-                STATUS.forEach((status, text) -> page.sample(labels, text, status == component.status() ? 1 : 0));
+        for (ComponentHealth component : report.components().values()) {
+            String[] path = component.name().split("/", -1);
+            if (path.length == 2 && (path[0].equals(ClusterConfig.AGENT) || clusters.containsKey(path[0]))) {
+                for (HealthStatus status : HealthStatus.values()) {
+                    samples.add(status == component.status() ? 1 : 0, path[0], path[1], status.word());
+                }
             }
         }
     }
@@ -169,7 +153,9 @@ public final class MetricsLedger {
     private void in(String watched, Consumer<ClusterMeters> change) {
         ClusterMeters cluster = clusters.get(watched);
         if (cluster != null) {
-            change.accept(cluster);
+            synchronized (cluster) {
+                change.accept(cluster);
+            }
         }
     }
 }

@@ -1,14 +1,13 @@
 package io.quorumwatch.face.metrics;
 
-import io.micrometer.core.instrument.Clock;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
 import io.vertx.micrometer.Label;
 import io.vertx.micrometer.MetricsDomain;
+import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
 import java.util.EnumSet;
 
@@ -19,12 +18,7 @@ public final class VertxMetrics {
 
     /** A new registry; not one of Vert.x's named ones, which all Vert.x instances of a JVM share. */
     public static PrometheusMeterRegistry newRegistry() {
-        return newRegistry(Clock.SYSTEM);
-    }
-
-    static PrometheusMeterRegistry newRegistry(Clock clock) {
-        PrometheusMeterRegistry registry =
-                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, new PrometheusRegistry(), clock);
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         registry.throwExceptionOnRegistrationFailure();
         return registry;
     }
@@ -32,23 +26,20 @@ public final class VertxMetrics {
     /**
      * A builder of a Vert.x that measures itself with the registry.
      *
-     * <p>Clients and sockets are not measured: one look is too cheap to be measured twice, and {@code scrape_duration_seconds} says more.
-     * The HTTP server is measured by {@link HttpServerMeters}, the event bus by {@link EventBusMeters}. The HTTP method is no label, because
-     * a client may send any word as a method and every one would become a series. The labels of pools must stay: without them two pools
-     * fall into one series.
+     * <p>Clients are not measured: {@code quorumwatch_scrape_duration_seconds} covers them. Only bounded labels are enabled, which
+     * excludes the HTTP method and path (chosen by the caller) and the event bus address (several per cluster).
      */
     public static VertxBuilder builder(VertxOptions options, PrometheusMeterRegistry registry) {
         MicrometerMetricsOptions metrics = new MicrometerMetricsOptions()
                 .setEnabled(true)
-                .addDisabledMetricsCategory(MetricsDomain.HTTP_SERVER)
-                .addDisabledMetricsCategory(MetricsDomain.EVENT_BUS)
                 .addDisabledMetricsCategory(MetricsDomain.HTTP_CLIENT)
                 .addDisabledMetricsCategory(MetricsDomain.NET_CLIENT)
                 .addDisabledMetricsCategory(MetricsDomain.NET_SERVER)
                 .addDisabledMetricsCategory(MetricsDomain.DATAGRAM_SOCKET)
-                .setLabels(EnumSet.of(Label.POOL_TYPE, Label.POOL_NAME));
+                .setLabels(
+                        EnumSet.of(Label.HTTP_ROUTE, Label.HTTP_CODE, Label.EB_SIDE, Label.POOL_TYPE, Label.POOL_NAME));
         return Vertx.builder()
                 .with(new VertxOptions(options).setMetricsOptions(metrics))
-                .withMetrics(MeasuredVertx.factory(registry));
+                .withMetrics(new MicrometerMetricsFactory(registry));
     }
 }

@@ -1,7 +1,7 @@
 package io.quorumwatch.face.metrics;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -15,7 +15,6 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -159,9 +158,10 @@ final class MetricsFeed {
     }
 
     String page(MetricsFormat format) {
-        PageRendering rendering = ledger.page(format, now);
-        assertThat(rendering.writeSome(Integer.MAX_VALUE / 2)).isFalse();
-        return new String(rendering.takeBytes(), StandardCharsets.UTF_8);
+        PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
+        MultiCollector collector = () -> ledger.collect(now);
+        registry.getPrometheusRegistry().register(collector);
+        return registry.scrape(format.contentType());
     }
 
     /** The samples of one family, without its head, prefix left out. */
@@ -170,7 +170,7 @@ final class MetricsFeed {
         return page(MetricsFormat.TEXT)
                 .lines()
                 .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
-                .map(line -> line.substring(MetricNames.PREFIX.length()))
+                .map(line -> line.substring(MetricNames.PREFIX.length()).replaceFirst("\\.0$", ""))
                 .toList();
     }
 

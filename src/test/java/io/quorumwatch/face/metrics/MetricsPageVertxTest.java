@@ -3,7 +3,6 @@ package io.quorumwatch.face.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.micrometer.core.instrument.Clock;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
@@ -13,6 +12,8 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -34,7 +35,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,19 +43,7 @@ import org.junit.jupiter.api.Test;
 
 class MetricsPageVertxTest {
 
-    private final AtomicLong nanos = new AtomicLong();
-    private final PrometheusMeterRegistry registry = VertxMetrics.newRegistry(new Clock() {
-
-        @Override
-        public long wallTime() {
-            return MetricsFeed.START.toEpochMilli();
-        }
-
-        @Override
-        public long monotonicTime() {
-            return nanos.get();
-        }
-    });
+    private final PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
     private final Vertx vertx = VertxMetrics.builder(new VertxOptions().setWorkerPoolSize(1), registry)
             .build();
     private final MetricsBinder binder = new MetricsBinder(
@@ -104,10 +92,10 @@ class MetricsPageVertxTest {
     @Test
     void showsAKilledLeaderOnTheVeryNextPage() throws TimeoutException {
         publish(reading(Map.of(Signal.LEADS, 1.0)));
-        assertThat(text(get("*/*", "identity"))).contains("\nquorumwatch_leaders{watched=\"acme\"} 1\n");
+        assertThat(text(get("*/*", "identity"))).contains("\nquorumwatch_leaders{watched=\"acme\"} 1.0\n");
         publish(MemberReading.failed(
                 "acme", "a", "committee", MetricsFeed.START, MetricsFeed.START, ScrapeFailure.REFUSED, true));
-        assertThat(text(get("*/*", "identity"))).contains("\nquorumwatch_leaders{watched=\"acme\"} 0\n");
+        assertThat(text(get("*/*", "identity"))).contains("\nquorumwatch_leaders{watched=\"acme\"} 0.0\n");
     }
 
     @Test
@@ -137,7 +125,7 @@ class MetricsPageVertxTest {
         assertThat(answer.response().getHeader("content-encoding")).isEqualTo("gzip");
         byte[] page = new GZIPInputStream(new ByteArrayInputStream(answer.body().getBytes())).readAllBytes();
         assertThat(new String(page, StandardCharsets.UTF_8))
-                .startsWith("# HELP quorumwatch_info ")
+                .contains("# HELP quorumwatch_info ")
                 .endsWith("\n");
     }
 
@@ -155,33 +143,51 @@ class MetricsPageVertxTest {
         assertThat(get("*/*", "identity").response().statusCode()).isEqualTo(200);
         assertThat(ask(HttpMethod.HEAD, "*/*", "identity").response().statusCode())
                 .isEqualTo(200);
-        aTenthOfASecondPasses();
+
         assertThat(text(get("*/*", "identity")))
                 .contains("\nvertx_http_server_requests_total{code=\"200\",route=\"/metrics\"} 2")
                 .contains("\nvertx_pool_queue_pending{", "pool_name=\"vert.x-internal-blocking\"")
-                .contains("\nvertx_eventbus_processed_total{")
+                .contains("\nvertx_eventbus_handlers ")
                 .doesNotContain("method=", "vertx_http_client");
     }
 
     @Test
-    void writesNoFamiliesOfVertxTwiceInATenthOfASecond() throws TimeoutException {
-        String first = text(get("*/*", "identity"));
-        publish(reading(Map.of(Signal.LEADS, 1.0)));
-        String second = text(get("*/*", "identity"));
-        aTenthOfASecondPasses();
-        String third = text(get("*/*", "identity"));
+    void exportsThroughTheHostRegistryUntilUndeployed() throws TimeoutException {
+        assertThat(registry.scrape()).contains("quorumwatch_scrapes_total{result=\"ok\",watched=\"acme\"}");
 
-        assertThat(second).contains("\nquorumwatch_leaders{watched=\"acme\"} 1\n");
-        assertThat(ofVertx(second)).isEqualTo(ofVertx(first));
-        assertThat(ofVertx(third)).isNotEqualTo(ofVertx(first));
+        assertThat(within(vertx.undeploy(deployment))).isNull();
+
+        assertThat(registry.scrape()).doesNotContain("quorumwatch_");
     }
 
-    private void aTenthOfASecondPasses() {
-        assertThat(nanos.addAndGet(VertxFamilies.KEPT.toNanos())).isPositive();
+    @Test
+    void keepsTwoAgentsWithOneRegistryApart() throws TimeoutException {
+        MetricsBinder second = new MetricsBinder(
+                new MetricsLedger("0.1.0", "watcher-2", MetricsFeed.START), List.of(), registry, new SystemClock());
+        assertThat(within(vertx.deployVerticle(second))).isNotNull();
+
+        assertThat(registry.scrape()).contains("watcher-1").doesNotContain("watcher-2");
+        assertThat(within(second.page(MetricsFormat.TEXT, false)).toString())
+                .contains("watcher-2")
+                .doesNotContain("watcher-1");
     }
 
-    private static String ofVertx(String page) {
-        return page.substring(page.indexOf("# HELP vertx_"));
+    @Test
+    void rendersOffTheEventLoop() throws TimeoutException {
+        assertThat(registry.gauge("on_worker", this, test -> Context.isOnWorkerThread() ? 1 : 0))
+                .isNotNull();
+
+        assertThat(text(get("*/*", "identity"))).contains("\non_worker 1.0\n");
+    }
+
+    @Test
+    void keepsCallerChosenMethodsAndPathsOutOfLabels() throws TimeoutException {
+        assertThat(ask(HttpMethod.valueOf("BREW"), "*/*", "identity").response().statusCode())
+                .isEqualTo(405);
+
+        assertThat(text(get("*/*", "identity")))
+                .contains("code=\"405\"")
+                .doesNotContain("BREW", "path=", "address=", "remote=");
     }
 
     @Test
@@ -203,13 +209,13 @@ class MetricsPageVertxTest {
                                 Map.of()));
         assertThat(text(get("*/*", "identity")))
                 .doesNotContain("acme")
-                .contains("condition=\"leader-multiple\",to=\"firing\"} 1\n");
+                .contains("condition=\"leader-multiple\",to=\"firing\",watched=\"other\"} 1.0\n");
     }
 
     @Test
     void takesWhatDoesNotComeOverTheBus() throws TimeoutException {
         binder.feed(ledger -> ledger.count(MetricNames.CONFIG_RELOADS, 1, "failed"));
-        assertThat(text(get("*/*", "identity"))).contains("quorumwatch_config_reloads_total{result=\"failed\"} 1\n");
+        assertThat(text(get("*/*", "identity"))).contains("quorumwatch_config_reloads_total{result=\"failed\"} 1.0\n");
     }
 
     @Test
