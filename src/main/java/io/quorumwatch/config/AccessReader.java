@@ -38,7 +38,7 @@ final class AccessReader {
             return inherited;
         }
         if (bearer != null && basic != null) {
-            basic.refuse("basic-auth beside bearer-token-file", "one of the two", null);
+            basic.refuse("both basic-auth and bearer-token-file are set", "only one of them", null);
         }
         Path token = files.secret(bearer);
         if (basic == null) {
@@ -61,10 +61,7 @@ final class AccessReader {
             return inherited;
         }
         if (metrics != null && !HttpAddress.isHttps(metrics)) {
-            tls.refuse(
-                    "tls for the plain address " + OneLine.of(metrics.toString()),
-                    "tls with an https:// address",
-                    null);
+            tls.refuse("tls is set for the HTTP URL " + OneLine.of(Urls.redact(metrics)), "an https:// URL", null);
         }
         Section keys = tls.section();
         Path authority = new Pem(files).certificates(keys.find("ca-file"));
@@ -73,7 +70,7 @@ final class AccessReader {
         Setting skip = keys.find("insecure-skip-verify");
         boolean insecure = skip != null && Boolean.TRUE.equals(skip.flag());
         if (skip != null && insecure && keys.find("ca-file") != null) {
-            skip.refuse("\"true\" beside ca-file", "one of the two", null);
+            skip.refuse("both insecure-skip-verify and ca-file are set", "only one of them", null);
         }
         keys.close();
         String expected = serverName == null ? null : Names.one(serverName);
@@ -96,7 +93,7 @@ final class AccessReader {
 
     private static void refuseHalf(@Nullable Setting half, String found) {
         if (half != null) {
-            half.refuse(found, "both of them, or none", null);
+            half.refuse(found, "both or neither", null);
         }
     }
 }

@@ -41,6 +41,21 @@ public record AgentConfig(
         return new AgentConfig(agent, http, notification, changed, maintenance);
     }
 
+    /** Returns a copy with other agent settings. */
+    public AgentConfig withAgent(AgentSettings changed) {
+        return new AgentConfig(changed, http, notification, clusters, maintenance);
+    }
+
+    /** Returns a copy with other HTTP settings. */
+    public AgentConfig withHttp(HttpSettings changed) {
+        return new AgentConfig(agent, changed, notification, clusters, maintenance);
+    }
+
+    /** Returns a copy with other notification settings. */
+    public AgentConfig withNotification(NotifySettings changed) {
+        return new AgentConfig(agent, http, changed, clusters, maintenance);
+    }
+
     /** The keys whose new values have no effect before the next start of an agent that was started with this configuration. */
     public List<String> needingRestart(AgentConfig next) {
         List<String> keys = new ArrayList<>();
@@ -50,7 +65,9 @@ public record AgentConfig(
         if (!Objects.equals(agent.journalDirectory(), next.agent.journalDirectory())) {
             keys.add("agent.journal-directory");
         }
-        if (!http.host().equals(next.http.host()) || http.port() != next.http.port()) {
+        if (!http.host().equals(next.http.host())
+                || http.port() != next.http.port()
+                || http.enabled() != next.http.enabled()) {
             keys.add("http.listen");
         }
         return keys;
@@ -64,16 +81,35 @@ public record AgentConfig(
     /**
      * @param id the agent's name in logs, metrics and health; the host name by default
      * @param journalDirectory where what must survive a restart is kept; null when it is switched off ({@code none})
+     * @param maxMembers the most members that the agent monitors, over all clusters
      */
-    public record AgentSettings(String id, @Nullable Path journalDirectory) {}
+    public record AgentSettings(String id, @Nullable Path journalDirectory, int maxMembers) {
+
+        public static final int DEFAULT_MAX_MEMBERS = 20_000;
+
+        /** Creates settings with the default member limit. */
+        public AgentSettings(String id, @Nullable Path journalDirectory) {
+            this(id, journalDirectory, DEFAULT_MAX_MEMBERS);
+        }
+    }
 
     /**
      * @param host the address to listen on
      * @param port the port to listen on; 0 picks one
      * @param webConfigFile TLS and basic authentication in the Prometheus exporter toolkit's format
+     * @param enabled false if the agent starts no HTTP server
      */
     public record HttpSettings(
-            String host, int port, @Nullable Path webConfigFile) {}
+            String host, int port, @Nullable Path webConfigFile, boolean enabled) {
+
+        /** No HTTP server ({@code listen: none}). */
+        public static final HttpSettings DISABLED = new HttpSettings("127.0.0.1", 0, null, false);
+
+        /** Creates the settings of an enabled server. */
+        public HttpSettings(String host, int port, @Nullable Path webConfigFile) {
+            this(host, port, webConfigFile, true);
+        }
+    }
 
     /**
      * @param alertmanagers base addresses of Alertmanagers
@@ -85,11 +121,23 @@ public record AgentConfig(
             alertmanagers = List.copyOf(alertmanagers);
             webhooks = List.copyOf(webhooks);
         }
+
+        @Override
+        public String toString() {
+            return "NotifySettings[alertmanagers="
+                    + alertmanagers.stream().map(Urls::redact).toList() + ", webhooks=" + webhooks + ']';
+        }
     }
 
     /**
      * @param url where to post
      * @param secretFile the file with the signing secret
      */
-    public record Webhook(String url, @Nullable Path secretFile) {}
+    public record Webhook(String url, @Nullable Path secretFile) {
+
+        @Override
+        public String toString() {
+            return "Webhook[url=" + Urls.redact(url) + ", secretFile=" + secretFile + ']';
+        }
+    }
 }

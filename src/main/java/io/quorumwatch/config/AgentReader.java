@@ -28,10 +28,13 @@ final class AgentReader {
     }
 
     AgentConfig read(Section root) {
-        AgentSettings agent = agent(root.section("agent"));
+        Section agentSection = root.section("agent");
+        ClusterOptions defaults =
+                ClusterOptions.DEFAULTS.withNotReadyOnPage(agentSection.flag("not-ready-on-page", false));
+        AgentSettings agent = agent(agentSection);
         HttpSettings http = http(root.section("http"));
         NotifySettings notification = notification(root.section("notify"));
-        List<ClusterConfig> clusters = new ClusterReader(vocabulary, files).readAll(root);
+        List<ClusterConfig> clusters = new ClusterReader(vocabulary, files, defaults).readAll(root);
         List<Maintenance> maintenance = MaintenanceReader.readAll(root.items("maintenance"));
         root.close();
         return new AgentConfig(agent, http, notification, clusters, maintenance);
@@ -40,10 +43,14 @@ final class AgentReader {
     private static AgentSettings agent(Section section) {
         Setting id = section.find("id");
         Setting journal = section.find("journal-directory");
+        Setting limit = section.find("max-members");
+        Long maxMembers = limit == null ? null : limit.wholeNumber(1, 1_000_000);
         section.close();
         String name = id == null ? HostName.find() : Names.one(id);
         return new AgentSettings(
-                name == null ? "" : name, journal == null ? AgentConfig.USUAL_JOURNAL : journal(journal));
+                name == null ? "" : name,
+                journal == null ? AgentConfig.USUAL_JOURNAL : journal(journal),
+                maxMembers == null ? AgentSettings.DEFAULT_MAX_MEMBERS : maxMembers.intValue());
     }
 
     /** The journal is the agent's own state and no part of the configuration: it starts from the working directory. */
@@ -65,8 +72,9 @@ final class AgentReader {
         Setting listen = section.find("listen");
         Path webConfig = files.readable(section.find("web-config-file"));
         section.close();
-        ListenAddress address = listen == null ? USUAL_LISTEN : listen(listen);
-        return new HttpSettings(address.host(), address.port(), webConfig);
+        boolean enabled = listen == null || !listen.characters().equals("none");
+        ListenAddress address = listen == null || !enabled ? USUAL_LISTEN : listen(listen);
+        return new HttpSettings(address.host(), address.port(), webConfig, enabled);
     }
 
     private static ListenAddress listen(Setting setting) {
@@ -81,29 +89,39 @@ final class AgentReader {
     private NotifySettings notification(Section section) {
         List<String> alertmanagers = new ArrayList<>();
         for (Setting item : section.items("alertmanagers")) {
-            URI address = HttpAddress.read(item, "");
+            URI address = alertmanager(item);
             if (address != null && address.getPath().endsWith(ALERTS)) {
-                String base = address.toString();
+                String base = Urls.redact(address);
                 item.refuse(
                         OneLine.quoted(base),
-                        "Alertmanager's own address, to which " + ALERTS + " is added",
-                        base.substring(0, base.length() - ALERTS.length()));
+                        "the base URL of Alertmanager (" + ALERTS + " is appended automatically)",
+                        base.replace(ALERTS, ""));
             } else if (address != null) {
                 alertmanagers.add(address.toString());
             }
         }
         List<Webhook> webhooks = new ArrayList<>();
         for (Setting item : section.items("webhooks")) {
-            Section keys = item.section();
-            Setting url = keys.require("url", "the address of the receiver");
+            Section keys = item.section("{url: URL}");
+            URI address = UrlSetting.require(keys, files, "/", "the URL of the receiver");
             Path secret = files.secret(keys.find("secret-file"));
             keys.close();
-            URI address = url == null ? null : HttpAddress.read(url, "/");
+
             if (address != null) {
                 webhooks.add(new Webhook(address.toString(), secret));
             }
         }
         section.close();
         return new NotifySettings(alertmanagers, webhooks);
+    }
+
+    private @Nullable URI alertmanager(Setting item) {
+        if (!item.isMapping()) {
+            return HttpAddress.read(item, "");
+        }
+        Section keys = item.section();
+        URI url = UrlSetting.require(keys, files, "", "the base URL of an Alertmanager");
+        keys.close();
+        return url;
     }
 }

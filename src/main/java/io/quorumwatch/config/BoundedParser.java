@@ -53,7 +53,7 @@ public final class BoundedParser extends ParserImpl {
         }
         int line = event.getStartMark().getLine() + 1;
         if (events > MOST_EVENTS) {
-            throw new Excess(line, "too much", "at most " + MOST_EVENTS + " keys, values and brackets in a file");
+            throw new Excess(line, "file too large", "at most " + MOST_EVENTS + " keys, values and brackets in a file");
         }
         if (depth > DEEPEST) {
             throw new Excess(line, "more than " + DEEPEST + " levels of nesting", "at most " + DEEPEST);

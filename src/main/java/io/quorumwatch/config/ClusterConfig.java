@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param thresholds what the operator overrides of the catalogue, by condition key or limit key
  * @param members the configured members, names unique
  * @param discover where more members come from
+ * @param options probe, connection and readiness settings
  */
 public record ClusterConfig(
         String name,
@@ -27,7 +28,8 @@ public record ClusterConfig(
         Parameters parameters,
         Map<String, ThresholdOverride> thresholds,
         List<MemberConfig> members,
-        @Nullable DiscoverConfig discover) {
+        @Nullable DiscoverConfig discover,
+        ClusterOptions options) {
 
     /** The agent's own name among the clusters, in verdicts, components and logs. No cluster may have it: it would hide behind them. */
     public static final String AGENT = "agent";
@@ -35,6 +37,30 @@ public record ClusterConfig(
     public ClusterConfig {
         thresholds = Map.copyOf(thresholds);
         members = List.copyOf(members);
+    }
+
+    /** Creates a cluster with the default options. */
+    public ClusterConfig(
+            String name,
+            String profile,
+            Duration pollEvery,
+            Duration scrapeTimeout,
+            boolean critical,
+            Parameters parameters,
+            Map<String, ThresholdOverride> thresholds,
+            List<MemberConfig> members,
+            @Nullable DiscoverConfig discover) {
+        this(
+                name,
+                profile,
+                pollEvery,
+                scrapeTimeout,
+                critical,
+                parameters,
+                thresholds,
+                members,
+                discover,
+                ClusterOptions.DEFAULTS);
     }
 
     /** How long a look stands for its member when no other follows: three poll periods and the deadline of the last look. */
@@ -45,6 +71,12 @@ public record ClusterConfig(
     /** The same cluster with other members, as discovery finds them. */
     public ClusterConfig withMembers(List<MemberConfig> found) {
         return new ClusterConfig(
-                name, profile, pollEvery, scrapeTimeout, critical, parameters, thresholds, found, discover);
+                name, profile, pollEvery, scrapeTimeout, critical, parameters, thresholds, found, discover, options);
+    }
+
+    /** Returns a copy with other options. */
+    public ClusterConfig withOptions(ClusterOptions changed) {
+        return new ClusterConfig(
+                name, profile, pollEvery, scrapeTimeout, critical, parameters, thresholds, members, discover, changed);
     }
 }

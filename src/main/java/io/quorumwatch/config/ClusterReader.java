@@ -23,19 +23,21 @@ final class ClusterReader {
 
     private final ConfigVocabulary vocabulary;
     private final FilePaths files;
+    private final ClusterOptions defaults;
 
     private final Names names = new Names(Set.of(ClusterConfig.AGENT));
 
-    ClusterReader(ConfigVocabulary vocabulary, FilePaths files) {
+    ClusterReader(ConfigVocabulary vocabulary, FilePaths files, ClusterOptions defaults) {
         this.vocabulary = vocabulary;
         this.files = files;
+        this.defaults = defaults;
     }
 
     List<ClusterConfig> readAll(Section root) {
         Setting clusters = root.require("clusters", "a list of at least one cluster");
         List<Setting> items = clusters == null ? List.of() : clusters.items();
         if (clusters != null && items.isEmpty() && (clusters.isNothing() || clusters.isList())) {
-            clusters.refuse("no cluster", "a list of at least one cluster", null);
+            clusters.refuse("no clusters", "a list of at least one cluster", null);
         }
         List<ClusterConfig> read = new ArrayList<>();
         for (Setting item : items) {
@@ -60,6 +62,7 @@ final class ClusterReader {
         PageTerms pages = terms == null ? PageTerms.METRICS : terms.pages();
         Duration timeout = timeout(section, period, pages.patience());
         boolean critical = section.flag("critical", true);
+        ClusterOptions options = options(section);
         Section parameterSection = section.section("parameters");
         Parameters parameters = terms == null ? Parameters.NONE : ParametersReader.read(parameterSection, terms);
         Map<String, ThresholdOverride> thresholds =
@@ -84,7 +87,28 @@ final class ClusterReader {
             return null;
         }
         return new ClusterConfig(
-                name, profile, period, timeout, critical, parameters, thresholds, members, discovers ? discover : null);
+                name,
+                profile,
+                period,
+                timeout,
+                critical,
+                parameters,
+                thresholds,
+                members,
+                discovers ? discover : null,
+                options);
+    }
+
+    private ClusterOptions options(Section section) {
+        ClusterOptions options =
+                defaults.withNotReadyOnPage(section.flag("not-ready-on-page", defaults.notReadyOnPage()));
+        Setting probe = section.find("probe-every");
+        if (probe != null) {
+            boolean off = Set.of("off", "none", "false").contains(probe.characters());
+            options = options.withProbeEvery(off ? null : probe.duration(FASTEST_POLL, SLOWEST_POLL));
+        }
+        Duration reconnect = section.duration("reconnect-every", FASTEST_POLL);
+        return reconnect == null ? options : options.withReconnectEvery(reconnect);
     }
 
     /** On a member it would be refused beside a plain address; here it would only be overlooked. */
@@ -93,7 +117,7 @@ final class ClusterReader {
                 .flatMap(member -> Stream.ofNullable(member.metrics()))
                 .toList();
         if (tls != null && !pages.isEmpty() && pages.stream().noneMatch(HttpAddress::isHttps)) {
-            tls.refuse("tls for members with plain addresses only", "tls with an https:// address", null);
+            tls.refuse("tls is set, but all member URLs use HTTP", "at least one https:// URL", null);
         }
     }
 
@@ -107,8 +131,8 @@ final class ClusterReader {
                 .count();
         if (setting != null && size < voting) {
             setting.refuse(
-                    "a committee of " + size + " with " + voting + " voting members",
-                    "at least as many as members vote",
+                    "size " + size + " with " + voting + " voting members",
+                    "at least the number of configured voters",
                     String.valueOf(voting));
         }
     }
@@ -122,8 +146,8 @@ final class ClusterReader {
         }
         if (timeout.compareTo(period) >= 0) {
             setting.refuse(
-                    DurationText.format(timeout) + " with a look every " + DurationText.format(period),
-                    "less than poll-every, so that a look is over before the next",
+                    DurationText.format(timeout) + " with a scrape interval of " + DurationText.format(period),
+                    "a timeout shorter than poll-every",
                     DurationText.format(usual));
         }
         return timeout;

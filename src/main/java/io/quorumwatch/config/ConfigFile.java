@@ -27,17 +27,17 @@ final class ConfigFile {
                         .decode(ByteBuffer.wrap(bytes))
                         .toString();
             }
-            problems.add(0, "", "more than 4 MiB", "a configuration file of at most 4 MiB", null);
+            problems.add(0, "", "file too large", "a configuration file of at most 4 MiB", null);
         } catch (CharacterCodingException binary) {
-            problems.add(0, "", "bytes that are not UTF-8", "text in UTF-8", null);
+            problems.add(0, "", "invalid encoding", "UTF-8 text", null);
         } catch (IOException unreadable) {
-            problems.add(0, "", reason(file), "a file that this user can read", null);
+            problems.add(0, "", reason(file), "a readable file", null);
         }
         throw problems.toException();
     }
 
     /** YAML is in UTF-8, or in UTF-16 with the mark that says so, as PowerShell redirects text to a file. */
-    private static Charset charset(byte[] bytes) {
+    static Charset charset(byte[] bytes) {
         int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
         return mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
@@ -49,7 +49,7 @@ final class ConfigFile {
         if (root != null && !(root instanceof MappingNode)) {
             Setting whole = new Setting(root, root.getStartMark().getLine() + 1, "", problems);
             if (!whole.isNothing()) {
-                whole.refuse("keys with values");
+                whole.refuse("a mapping");
                 throw problems.toException();
             }
         }
@@ -59,11 +59,11 @@ final class ConfigFile {
     private static String reason(Path file) {
         if (file.toString().isEmpty()) {
             // What a script makes of a variable that nobody has set; for Java it is the working directory.
-            return "an empty name";
+            return "empty file name";
         }
         if (!Files.exists(file)) {
-            return "no such file";
+            return "file not found";
         }
-        return Files.isDirectory(file) ? "a directory" : "an unreadable file";
+        return Files.isDirectory(file) ? "is a directory" : "cannot read file";
     }
 }

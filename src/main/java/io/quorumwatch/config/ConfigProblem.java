@@ -21,7 +21,7 @@ public record ConfigProblem(
         String allowed,
         @Nullable String nearest) {
 
-    /** The problem as the one line that people and editors read: {@code file:line: key: found …; allowed: …}. */
+    /** The problem as the one line that people and editors read: {@code file:line: key: problem; expected …}. */
     public String oneLine() {
         StringBuilder text = new StringBuilder(file.isEmpty() ? "the configuration file" : file);
         if (line > 0) {
@@ -31,7 +31,10 @@ public record ConfigProblem(
         if (!key.isEmpty()) {
             text.append(key).append(": ");
         }
-        text.append("found ").append(found).append("; allowed: ").append(allowed);
+        text.append(found.startsWith("\"") ? "invalid value " : "")
+                .append(found)
+                .append("; expected ")
+                .append(allowed);
         if (nearest != null) {
             text.append("; did you mean \"").append(nearest).append("\"?");
         }

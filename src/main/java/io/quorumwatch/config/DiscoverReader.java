@@ -48,10 +48,10 @@ final class DiscoverReader {
         String typeWord = type == null ? "SRV" : type.oneOf(List.of("SRV", "A", "AAAA"));
         Long number = port == null ? null : port.wholeNumber(1, 65_535);
         if (port != null && "SRV".equals(typeWord)) {
-            port.refuse("a port beside type SRV", "no port, since SRV records carry it", null);
+            port.refuse("port is set with type SRV", "no port, because SRV records include it", null);
         }
         if (port == null && typeWord != null && !typeWord.equals("SRV")) {
-            keys.missing("port", "the members' port, since " + typeWord + " records carry none");
+            keys.missing("port", "the members' port, since " + typeWord + " records do not include one");
         }
         keys.close();
         return new DiscoverConfig(

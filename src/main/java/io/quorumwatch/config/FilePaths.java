@@ -31,6 +31,10 @@ final class FilePaths {
         if (text == null) {
             return null;
         }
+        if (text.contains("://")) {
+            setting.refuse("unexpected URL", "the path of a file", null);
+            return null;
+        }
         try {
             return directory.resolve(text).normalize();
         } catch (InvalidPathException notAPath) {
@@ -48,8 +52,7 @@ final class FilePaths {
         }
         String wrong = wrong(path);
         if (wrong != null) {
-            setting.refuse(
-                    wrong + ' ' + OneLine.of(path.toString()), "a file that this user can read", nearest(setting));
+            setting.refuse(wrong + ' ' + OneLine.of(path.toString()), "a readable, non-empty file", nearest(setting));
             return null;
         }
         return path;
@@ -64,7 +67,7 @@ final class FilePaths {
         }
         String wrong = wrongSecret(path);
         if (wrong != null) {
-            setting.refuse(wrong + ' ' + OneLine.of(path.toString()), "a file with the secret in one line", null);
+            setting.refuse(wrong + ' ' + OneLine.of(path.toString()), "a file with the secret on a single line", null);
             return null;
         }
         return path;
@@ -74,36 +77,36 @@ final class FilePaths {
         try {
             String secret = SecretText.of(content(path));
             if (secret.isEmpty()) {
-                return "nothing but space in";
+                return "only whitespace in";
             }
-            return SecretText.isOneLine(secret) ? null : "a line break or control character in";
+            return SecretText.isOneLine(secret) ? null : "line break or control character in";
         } catch (IOException unreadable) {
-            return "the unreadable file";
+            return "cannot read";
         }
     }
 
     /** What is in the file, which must be small and no pipe or device. Blocks. */
     static byte[] content(Path path) throws IOException {
         if (!Files.isRegularFile(path) || Files.size(path) > LARGEST) {
-            throw new IOException("no small file");
+            throw new IOException("not a regular file of at most 1 MiB");
         }
         return Files.readAllBytes(path);
     }
 
     private static @Nullable String wrong(Path path) {
         if (!Files.exists(path)) {
-            return "no file";
+            return "file not found:";
         }
         if (Files.isDirectory(path)) {
-            return "the directory";
+            return "is a directory:";
         }
         if (!Files.isReadable(path)) {
-            return "the unreadable file";
+            return "cannot read";
         }
         try {
-            return Files.isRegularFile(path) && Files.size(path) == 0 ? "the empty file" : null;
+            return Files.isRegularFile(path) && Files.size(path) == 0 ? "empty file:" : null;
         } catch (IOException unreadable) {
-            return "the unreadable file";
+            return "cannot read";
         }
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads addresses of HTTP servers. Credentials in an address are refused, since addresses are shown in logs and on pages. */
 final class HttpAddress {
 
-    private static final String ALLOWED = "an address such as http://HOST:PORT/PATH or https://HOST/PATH";
+    private static final String ALLOWED = "a URL such as http://HOST:PORT/PATH or https://HOST/PATH";
     private static final Pattern CREDENTIALS = Pattern.compile("^([^/?#]*//)?[^/?#]*@.*");
     private static final Pattern WITHOUT_SCHEME =
             Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9.-]+)(:\\d{1,5})?(/\\S*)?");
@@ -26,7 +26,7 @@ final class HttpAddress {
         }
         if (CREDENTIALS.matcher(text).matches()) {
             setting.refuse(
-                    "an address with credentials", "an address without them; members have basic-auth for that", null);
+                    "URL contains credentials", "a URL without user:password@ (for members, use basic-auth)", null);
             return null;
         }
         URI address = parse(text);
@@ -35,12 +35,24 @@ final class HttpAddress {
             // A password with a slash in it stands where the path would be.
             boolean secret = text.indexOf('@') >= 0;
             setting.refuse(
-                    secret ? "an address with an @ that is none" : OneLine.quoted(text),
-                    wrong == null ? ALLOWED : wrong,
-                    secret ? null : proposal(text, path));
+                    secret
+                            ? "invalid URL (not shown because it may contain a password)"
+                            : OneLine.quoted(Urls.redact(text)),
+                    (wrong == null ? ALLOWED : wrong)
+                            + (text.contains("${") ? " (environment variables are not expanded)" : ""),
+                    secret ? null : proposal(Urls.redact(text), path));
             return null;
         }
         return address.getRawPath().isEmpty() ? withPath(address, path) : address;
+    }
+
+    /** Returns the URL with the default path filled in, or null if {@link #read} would reject it. */
+    static @Nullable URI parseValid(String text, String path) {
+        URI url = parse(text);
+        if (url == null || url.getRawUserInfo() != null || wrong(url) != null) {
+            return null;
+        }
+        return url.getRawPath().isEmpty() ? withPath(url, path) : url;
     }
 
     /** Whether two addresses ask the same server for the same thing. */
@@ -77,7 +89,7 @@ final class HttpAddress {
             return ALLOWED;
         }
         if (!scheme.equalsIgnoreCase("http") && !scheme.equalsIgnoreCase("https")) {
-            return "an address that begins with http:// or https://";
+            return "a URL that starts with http:// or https://";
         }
         if (address.getHost() == null) {
             return "a host of letters, digits, dots and hyphens, and a port from 1 to 65535";
@@ -85,7 +97,7 @@ final class HttpAddress {
         if (address.getPort() == 0 || address.getPort() > 65_535) {
             return "a port from 1 to 65535";
         }
-        return address.getRawFragment() == null ? null : "an address without a #fragment";
+        return address.getRawFragment() == null ? null : "a URL without a #fragment";
     }
 
     private static @Nullable String proposal(String text, String path) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads where a member's log comes from: exactly one of the four kinds. */
 final class LogSourceReader {
 
-    private static final String ALLOWED = "one of file, gateway, journal, push";
+    private static final String ALLOWED = "exactly one of file, gateway, journal, push";
     private static final String UNIT_ALLOWED = "the name of a systemd unit";
 
     // Unit names go to another program as an argument, so none may look like an option.
@@ -37,7 +37,7 @@ final class LogSourceReader {
                 .toList();
         if (present.size() != 1) {
             if (present.size() > 1 || (kinds.isReadable() && kinds.keys().isEmpty())) {
-                setting.refuse(present.isEmpty() ? "nothing" : String.join(" and ", present), ALLOWED, null);
+                setting.refuse(present.isEmpty() ? "no log source" : String.join(" and ", present), ALLOWED, null);
             }
             return null;
         }
@@ -80,9 +80,8 @@ final class LogSourceReader {
         return unit;
     }
 
-    private static @Nullable URI address(Section keys) {
-        Setting url = keys.require("url", "the address of a systemd-journal-gatewayd");
-        return url == null ? null : HttpAddress.read(url, "/entries");
+    private @Nullable URI address(Section keys) {
+        return UrlSetting.require(keys, files, "/entries", "the URL of a systemd-journal-gatewayd");
     }
 
     private static void put(Map<String, String> settings, String key, @Nullable Object value) {

@@ -30,18 +30,18 @@ final class MaintenanceReader {
         Set<String> clusters = names(section.items("clusters"));
         Set<String> members = names(section.items("members"));
         Setting fromSetting = section.find("from");
-        Setting untilSetting = section.require("until", "the time at which all is to be well again");
+        Setting untilSetting = section.require("until", "the end of the maintenance window");
         Instant from = fromSetting == null ? null : fromSetting.time();
         Instant until = untilSetting == null ? null : untilSetting.time();
         boolean outage = section.flag("outage", false);
         Setting reasonSetting = section.find("reason");
-        String reason = reasonSetting == null ? null : reasonSetting.text("what is done, in a few words");
+        String reason = reasonSetting == null ? null : reasonSetting.text("a short description");
         section.close();
         if (untilSetting == null || until == null) {
             return null;
         }
         if (from != null && !from.isBefore(until)) {
-            untilSetting.refuse("an end that is not after the beginning", "a time after from", null);
+            untilSetting.refuse("the window does not end after it starts", "a time later than \"from\"", null);
         }
         return new Maintenance(clusters, members, from, until, outage, reason);
     }

@@ -3,6 +3,7 @@ package io.quorumwatch.config;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,17 @@ public record MemberConfig(
     /** The address of the page in the one form that all its spellings share; null without a page. */
     public @Nullable String address() {
         return metrics == null ? null : HttpAddress.identity(metrics);
+    }
+
+    /** Returns the URL without secrets, for any output; null if the member has none. */
+    public @Nullable String displayUrl() {
+        return metrics == null ? null : Urls.redact(metrics);
+    }
+
+    @Override
+    public String toString() {
+        return "MemberConfig[name=" + name + ", role=" + role + ", metrics=" + displayUrl() + ", access=" + access
+                + ", logs=" + logs + ']';
     }
 
     /** Whether it has no page to look at, and tells of itself by its log alone. */
@@ -89,6 +101,18 @@ public record MemberConfig(
 
         public LogSource {
             settings = Map.copyOf(settings);
+        }
+
+        /** Returns the settings in key order with the URL redacted, for any output. */
+        public Map<String, String> displaySettings() {
+            Map<String, String> shown = new TreeMap<>(settings);
+            shown.computeIfPresent("url", (key, url) -> Urls.redact(url));
+            return shown;
+        }
+
+        @Override
+        public String toString() {
+            return "LogSource[kind=" + kind + ", settings=" + displaySettings() + ']';
         }
     }
 }

@@ -16,6 +16,7 @@ final class MemberReader {
 
     private final @Nullable ProfileTerms terms;
     private final String path;
+    private final FilePaths files;
     private final AccessReader access;
     private final LogSourceReader logs;
     private final Names names = new Names(Set.of());
@@ -29,6 +30,7 @@ final class MemberReader {
     MemberReader(@Nullable ProfileTerms terms, String path, FilePaths files) {
         this.terms = terms;
         this.path = path;
+        this.files = files;
         this.access = new AccessReader(files);
         this.logs = new LogSourceReader(files);
     }
@@ -45,17 +47,18 @@ final class MemberReader {
     }
 
     private @Nullable MemberConfig read(Setting setting, Access inherited) {
-        Section section = setting.section();
+        Section section = setting.section("{name: m1, metrics: URL}");
         Setting nameSetting = section.find("name");
         Setting role = section.find("role");
-        Setting address = section.find("metrics");
+        UrlSetting url = UrlSetting.find(section, "metrics");
+        Setting address = url == null ? null : url.setting();
         Setting log = section.find("logs");
-        URI metrics = address == null ? null : HttpAddress.read(address, path);
+        URI metrics = url == null ? null : url.read(files, path);
         Access own = access.read(section, inherited, metrics);
         LogSource logSource = log == null ? null : logs.read(log);
         String name = nameSetting == null ? nameOf(metrics, address, section) : names.read(nameSetting);
         if (address == null && log == null) {
-            section.missing("metrics", "the address of a metrics page, unless the member has logs");
+            section.missing("metrics", "a metrics URL, unless url-file or logs is set");
         }
         section.close();
         if (name == null) {
@@ -65,9 +68,7 @@ final class MemberReader {
             String earlier = addresses.putIfAbsent(HttpAddress.identity(metrics), name);
             if (earlier != null) {
                 address.refuse(
-                        "the address of member " + OneLine.quoted(earlier),
-                        "an address of its own for each member",
-                        null);
+                        "same URL as member " + OneLine.quoted(earlier), "a different URL for each member", null);
             }
         }
         return new MemberConfig(name, role(role), metrics, own, logSource);
@@ -76,7 +77,7 @@ final class MemberReader {
     /** A member without a name is called by its address, {@code host:port}. */
     private @Nullable String nameOf(@Nullable URI metrics, @Nullable Setting address, Section section) {
         if (address == null) {
-            section.missing("name", "a name for a member without a metrics address");
+            section.missing("name", "a name, because the member has no metrics URL");
         }
         if (metrics == null || address == null) {
             return null;

@@ -34,12 +34,15 @@ public final class Names {
     @Nullable
     String unique(String name, Setting setting) {
         if (reserved.contains(name)) {
-            setting.refuse("the reserved name " + OneLine.quoted(name), "another name", null);
+            setting.refuse("reserved name " + OneLine.quoted(name), "another name", null);
             return null;
         }
         Integer earlier = lines.putIfAbsent(name, setting.line());
         if (earlier != null) {
-            setting.refuse(OneLine.quoted(name) + ", as on line " + earlier, "each name once", null);
+            setting.refuse(
+                    "duplicate name " + OneLine.quoted(name) + ", first used on line " + earlier,
+                    "a unique name",
+                    null);
             return null;
         }
         return name;
@@ -49,8 +52,7 @@ public final class Names {
     static @Nullable String one(Setting setting) {
         String name = setting.text(ALLOWED);
         if (name != null && !isName(name)) {
-            setting.refuse(
-                    isDirectory(name) ? "a name other than . and .., which mean something else in a URL" : ALLOWED);
+            setting.refuse(isDirectory(name) ? "a name other than \".\" and \"..\"" : ALLOWED);
             return null;
         }
         return name;

@@ -2,6 +2,7 @@ package io.quorumwatch.config;
 
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what somebody probably meant who wrote an unknown word. */
@@ -9,6 +10,29 @@ final class NearestWord {
 
     private static final int LONGEST = 100;
     private static final int SHORTEST_STEM = 3;
+
+    /** Prometheus keys and their equivalents here. */
+    private static final Map<String, String> EQUIVALENTS = Map.of(
+            "scrape-interval",
+            "poll-every",
+            "scrape-configs",
+            "clusters",
+            "job-name",
+            "name",
+            "static-configs",
+            "members",
+            "targets",
+            "members",
+            "tls-config",
+            "tls",
+            "file-sd-configs",
+            "discover",
+            "dns-sd-configs",
+            "discover",
+            "metrics-path",
+            "metrics",
+            "url",
+            "metrics");
 
     private NearestWord() {}
 
@@ -18,6 +42,10 @@ final class NearestWord {
             return null;
         }
         String wanted = kebab(written);
+        String equivalent = EQUIVALENTS.get(wanted);
+        if (equivalent != null && known.contains(equivalent)) {
+            return equivalent;
+        }
         String nearest = null;
         int best = Math.max(1, wanted.length() / 3) + 1;
         for (String word : known) {

@@ -17,7 +17,7 @@ final class OneLine {
     /** The text with everything unprintable escaped, cut after {@value #LONGEST} characters. */
     static String of(String text) {
         StringBuilder line = new StringBuilder();
-        int[] points = text.codePoints().limit(LONGEST + 1L).toArray();
+        int[] points = Urls.redactAll(text).codePoints().limit(LONGEST + 1L).toArray();
         for (int i = 0; i < Math.min(points.length, LONGEST); i++) {
             if (isPrintable(points[i])) {
                 line.appendCodePoint(points[i]);

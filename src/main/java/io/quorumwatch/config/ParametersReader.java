@@ -61,9 +61,9 @@ final class ParametersReader {
                     section,
                     "round-deadline",
                     "fold-deadline",
-                    "a round-deadline of " + DurationText.format(deadline) + ", shorter than the fold-deadline of "
+                    "round-deadline " + DurationText.format(deadline) + " is shorter than fold-deadline "
                             + DurationText.format(fold),
-                    "a round-deadline that leaves time to fold");
+                    "a round-deadline of at least fold-deadline");
         }
         long least = parameters.number(MIN_PARTICIPANTS, 0);
         long expected = parameters.number("expected-clients", Long.MAX_VALUE);
@@ -73,7 +73,7 @@ final class ParametersReader {
                     "expected-clients",
                     MIN_PARTICIPANTS,
                     expected + " expected-clients, fewer than the " + least + " min-participants",
-                    "at least as many expected-clients, or no round would ever open");
+                    "at least min-participants clients, otherwise no round can start");
         }
     }
 

@@ -39,7 +39,7 @@ public final class Pem {
         try {
             return KeyStoreHelper.loadCA(Stream.of(content));
         } catch (Exception broken) {
-            throw new IOException("no certificates in PEM", broken);
+            throw new IOException("no PEM certificates found", broken);
         }
     }
 
@@ -54,7 +54,7 @@ public final class Pem {
             KeyStore unused = authorities(file);
             return file;
         } catch (IOException broken) {
-            setting.refuse("no certificate in " + OneLine.of(file.toString()), "certificates in PEM", null);
+            setting.refuse("no certificate in " + OneLine.of(file.toString()), "PEM certificates", null);
             return null;
         }
     }
@@ -75,18 +75,18 @@ public final class Pem {
             }
             // In the middle of a rotation the one is new already and the other is not.
             setting.refuse(
-                    OneLine.of(file.toString()) + ", which is not the key of " + OneLine.of(certificates.toString()),
-                    "the key of the first certificate there",
+                    OneLine.of(file.toString()) + " does not match " + OneLine.of(certificates.toString()),
+                    "the private key of the first certificate",
                     null);
         } catch (KeyStoreException noChain) {
             setting.refuse(
-                    "a key for " + OneLine.of(certificates.toString()) + ", whose certificates are no chain",
-                    "the key's certificate first there, and then each time that of the issuer",
+                    "the certificates in " + OneLine.of(certificates.toString()) + " do not form a chain",
+                    "the leaf certificate first, followed by its issuers in order",
                     null);
         } catch (Exception broken) {
             setting.refuse(
                     "no key for " + OneLine.of(certificates.toString()) + " in " + OneLine.of(file.toString()),
-                    "the RSA or EC key of the first certificate there, in PEM and without a passphrase",
+                    "an unencrypted RSA or EC private key (PEM) that matches the first certificate",
                     null);
         }
         return null;

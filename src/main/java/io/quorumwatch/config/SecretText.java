@@ -1,7 +1,5 @@
 package io.quorumwatch.config;
 
-import java.nio.charset.StandardCharsets;
-
 /** What stands in a file with a secret. */
 public final class SecretText {
 
@@ -9,7 +7,9 @@ public final class SecretText {
 
     /** The secret, without the space around it that editors leave. */
     public static String of(byte[] content) {
-        return new String(content, StandardCharsets.UTF_8).strip();
+        return new String(content, ConfigFile.charset(content))
+                .replaceFirst("^\\uFEFF", "")
+                .strip();
     }
 
     /** Whether it is one line of text: a second one would break the header that it is sent in. */

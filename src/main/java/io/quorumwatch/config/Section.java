@@ -112,17 +112,17 @@ final class Section {
     void close() {
         String allowed = known.isEmpty()
                 ? "no keys here"
-                : known.size() > MOST_NAMED ? "one of " + known.size() + " keys" : String.join(", ", known);
+                : known.size() > MOST_NAMED ? "one of " + known.size() + " keys" : "one of " + String.join(", ", known);
         settings.forEach((key, setting) -> {
             if (!known.contains(key)) {
                 // What nobody will read is not looked for: a hostile file has a hundred thousand such keys.
                 String nearest = problems.isFull() ? null : NearestWord.of(key, known);
-                setting.refuse("an unknown key", allowed, nearest);
+                setting.refuse("unknown key", allowed, nearest);
                 missing.remove(nearest);
             }
         });
         if (readable) {
-            missing.forEach((key, wanted) -> problems.add(line, path(key), "nothing", wanted, null));
+            missing.forEach((key, wanted) -> problems.add(line, path(key), "required key is missing", wanted, null));
         }
     }
 
@@ -133,7 +133,7 @@ final class Section {
             Node key = tuple.getKeyNode();
             int keyLine = key.getStartMark().getLine() + 1;
             if (!(key instanceof ScalarNode scalar)) {
-                problems.add(keyLine, path, "a key that is no word", "plain words as keys", null);
+                problems.add(keyLine, path, "key is not a string", "string keys", null);
                 continue;
             }
             Setting setting = new Setting(tuple.getValueNode(), keyLine, path(scalar.getValue()), problems);
@@ -143,7 +143,7 @@ final class Section {
             }
             Setting earlier = own.putIfAbsent(scalar.getValue(), setting);
             if (earlier != null) {
-                setting.refuse("the key a second time, after line " + earlier.line(), "each key once", null);
+                setting.refuse("duplicate key, first used on line " + earlier.line(), "unique keys", null);
             }
         }
         merged.forEach(setting -> merge(setting, own));
@@ -157,7 +157,7 @@ final class Section {
         } else if (merged.node() instanceof SequenceNode && merges++ < MOST_MERGES) {
             merged.items().forEach(each -> merge(each, into));
         } else {
-            merged.refuse("something that cannot be merged", "an alias of keys with values", null);
+            merged.refuse("invalid merge", "an alias of a mapping", null);
         }
     }
 }

@@ -28,7 +28,7 @@ final class Setting {
 
     private static final int LONGEST_TEXT = 4_096;
     private static final String TIME_ALLOWED =
-            "a time with its offset, such as 2027-01-15T22:00:00Z or 2027-01-15T23:00:00+01:00";
+            "a timestamp with a UTC offset, such as 2027-01-15T22:00:00Z or 2027-01-15T23:00:00+01:00";
     private static final Set<Tag> PLAIN_TAGS =
             Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.TIMESTAMP, Tag.MERGE, Tag.MAP, Tag.SEQ);
 
@@ -92,7 +92,7 @@ final class Setting {
             refuse(allowed);
         } else if (text.length() > LONGEST_TEXT) {
             refuse(
-                    "a text of " + text.length() + " characters",
+                    "value has " + text.length() + " characters",
                     allowed + ", at most " + LONGEST_TEXT + " characters",
                     null);
         } else if (!text.codePoints().allMatch(OneLine::isPrintable)) {
@@ -121,7 +121,8 @@ final class Setting {
 
     private static @Nullable Instant time(String text) {
         try {
-            return OffsetDateTime.parse(text).toInstant();
+            return OffsetDateTime.parse(text.replace(' ', 'T').replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
+                    .toInstant();
         } catch (DateTimeParseException notATime) {
             return null;
         }
@@ -208,6 +209,9 @@ final class Setting {
 
     @Nullable
     Boolean flag() {
+        if (hasPlainTag() && characters().matches("True|TRUE|False|FALSE")) {
+            return Boolean.valueOf(characters());
+        }
         String text = oneOf(List.of("true", "false"));
         return text == null ? null : Boolean.valueOf(text);
     }
@@ -231,8 +235,13 @@ final class Setting {
 
     /** The keys below this one; none when all of them are commented out. */
     Section section() {
+        return section("{key: value}");
+    }
+
+    /** Like {@link #section()}, with an example for the error message. */
+    Section section(String example) {
         if (!isNothing() && (!isMapping() || !hasPlainTag())) {
-            refuse("keys with values");
+            refuse("a mapping, such as " + example);
         }
         return new Section(node, line, path, problems);
     }
@@ -252,14 +261,14 @@ final class Setting {
 
     private String found() {
         if (isNothing()) {
-            return "nothing";
+            return "empty value";
         }
         if (!hasPlainTag()) {
-            return "the tag " + OneLine.of(node.getTag().getValue());
+            return "unsupported tag " + OneLine.of(node.getTag().getValue());
         }
         if (node instanceof ScalarNode scalar) {
             return OneLine.quoted(scalar.getValue());
         }
-        return isMapping() ? "keys with values" : "a list";
+        return isMapping() ? "unexpected mapping" : "unexpected list";
     }
 }

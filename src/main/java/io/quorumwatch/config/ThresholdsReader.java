@@ -47,7 +47,7 @@ final class ThresholdsReader {
             return new ThresholdOverride(true, null, null, null, null);
         }
         if (!setting.isScalar()) {
-            setting.refuse("on, off, a duration, or keys with values");
+            setting.refuse("on, off, a duration, or a mapping such as {warning: 20s, page: 1m}");
             return null;
         }
         Duration hold = setting.duration(Duration.ZERO);
@@ -62,9 +62,8 @@ final class ThresholdsReader {
         section.close();
         if (pageSetting != null && warning != null && page != null && page.compareTo(warning) < 0) {
             pageSetting.refuse(
-                    "a page after " + DurationText.format(page) + ", before the warning after "
-                            + DurationText.format(warning),
-                    "a hold of at least that of the warning",
+                    "pages after " + DurationText.format(page) + " but warns after " + DurationText.format(warning),
+                    "a pending period at least as long as the warning's",
                     null);
         }
         return new ThresholdOverride(true, warning, page, clearAfter, null);

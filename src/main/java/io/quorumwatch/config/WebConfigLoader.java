@@ -47,8 +47,8 @@ public final class WebConfigLoader {
 
     private static @Nullable ServerTls tls(Section section, FilePaths files) {
         Pem pem = new Pem(files);
-        Path certificate = pem.certificates(section.require("cert_file", "the path of a certificate in PEM"));
-        Path key = pem.keyOf(certificate, section.require("key_file", "the path of the certificate's key in PEM"));
+        Path certificate = pem.certificates(section.require("cert_file", "the path of a PEM certificate"));
+        Path key = pem.keyOf(certificate, section.require("key_file", "the path of a PEM private key"));
         Setting policy = section.find("client_auth_type");
         Setting authority = section.find("client_ca_file");
         Setting oldest = section.find("min_version");
@@ -60,10 +60,10 @@ public final class WebConfigLoader {
         ClientAuth clientAuth = policyWord == null ? null : CLIENT_AUTH.get(policyWord);
         if (authority == null && policy != null && clientAuth != null && clientAuth != ClientAuth.NONE) {
             policy.refuse(
-                    OneLine.quoted(String.valueOf(policyWord)) + " without client_ca_file", "both, or neither", null);
+                    OneLine.quoted(String.valueOf(policyWord)) + " without client_ca_file", "both or neither", null);
         }
         if (authority != null && clientAuth == ClientAuth.NONE) {
-            authority.refuse("client_ca_file without client_auth_type", "both, or neither", null);
+            authority.refuse("client_ca_file without client_auth_type", "both or neither", null);
         }
         if (certificate == null || key == null || clientAuth == null || protocols.isEmpty()) {
             return null;
@@ -81,7 +81,7 @@ public final class WebConfigLoader {
         int first = VERSIONS.indexOf(to);
         int last = VERSIONS.indexOf(from);
         if (newest != null && first > last) {
-            newest.refuse("max_version " + to + " below min_version " + from, "one that is not older", null);
+            newest.refuse("max_version " + to + " below min_version " + from, "at least min_version", null);
         }
         return first > last ? List.of() : PROTOCOLS.subList(first, last + 1);
     }
@@ -105,9 +105,9 @@ public final class WebConfigLoader {
             String hash = setting.characters();
             if (!BCRYPT.matcher(hash).matches()) {
                 // Whatever stands here may be the password itself, so it is not shown.
-                setting.refuse("something else than a bcrypt hash", "the output of: htpasswd -nB USER", null);
+                setting.refuse("not a bcrypt hash", "the output of: htpasswd -nB USER", null);
             } else if (name.isEmpty() || name.indexOf(':') >= 0) {
-                setting.refuse("the user name " + OneLine.quoted(name), "a user name without a colon", null);
+                setting.refuse("invalid user name " + OneLine.quoted(name), "a user name without a colon", null);
             } else {
                 users.put(name, hash);
             }

@@ -41,7 +41,7 @@ final class YamlText {
             problems.add(
                     line,
                     "",
-                    String.format(Locale.ROOT, "the character \\u%04X", unreadable.getCodePoint()),
+                    String.format(Locale.ROOT, "invalid character \\u%04X", unreadable.getCodePoint()),
                     "printable text",
                     null);
         } catch (RuntimeException hostile) {
@@ -62,17 +62,19 @@ final class YamlText {
             problems.add(
                     line,
                     "",
-                    indents ? "a tab" : "a tab within the line",
-                    indents ? "spaces for indentation" : "spaces there",
+                    indents ? "tab character" : "tab character within the line",
+                    indents ? "spaces for indentation" : "spaces",
                     null);
         } else if (problem.contains("another document")) {
-            problems.add(line, "", "a second document", "one document in a file", null);
+            problems.add(line, "", "multiple YAML documents", "one document per file", null);
         } else if (problem.contains("tag is not allowed")) {
-            problems.add(line, "", "a tag that names a type", "plain YAML without such tags", null);
+            problems.add(line, "", "unsupported type tag", "YAML without tags", null);
         } else {
-            String context = broken.getContext() == null ? "" : "; it broke " + OneLine.of(broken.getContext());
-            String place = begun == 0 ? "" : ", begun on line " + begun;
-            problems.add(line, "", "broken YAML, " + OneLine.of(problem), "well-formed YAML" + context + place, null);
+            String context =
+                    broken.getContext() == null ? "" : "; the error occurred " + OneLine.of(broken.getContext());
+            String place = begun == 0 ? "" : " that starts on line " + begun;
+            problems.add(
+                    line, "", "YAML syntax error: " + OneLine.of(problem), "well-formed YAML" + context + place, null);
         }
     }
 

@@ -289,10 +289,10 @@ class ConfigLoaderTest {
         Path binary = Files.write(directory.resolve("binary"), new byte[] {'a', ':', (byte) 0xC3, '('});
         Path huge = Files.writeString(directory.resolve("huge"), "#".repeat(YamlText.LARGEST + 1));
 
-        assertRefused(directory.resolve("missing"), "no such file");
-        assertRefused(directory, "a directory");
-        assertRefused(binary, "bytes that are not UTF-8");
-        assertRefused(huge, "more than 4 MiB");
+        assertRefused(directory.resolve("missing"), "file not found");
+        assertRefused(directory, "is a directory");
+        assertRefused(binary, "invalid encoding");
+        assertRefused(huge, "file too large");
     }
 
     @Test
@@ -305,7 +305,7 @@ class ConfigLoaderTest {
 
         assertThatExceptionOfType(InvalidConfigException.class)
                 .isThrownBy(() -> assertThat(parse(bomb + SMALLEST)).isNull())
-                .withMessageContaining("cannot be merged");
+                .withMessageContaining("invalid merge");
     }
 
     @Test
@@ -317,7 +317,7 @@ class ConfigLoaderTest {
                 .satisfies(invalid -> assertThat(invalid.problems())
                         .extracting(ConfigProblem::oneLine)
                         .containsExactly(directory.resolve("quorumwatch.yaml")
-                                + ":1: found too much; allowed: at most 200000 keys, values and brackets in a file"));
+                                + ":1: file too large; expected at most 200000 keys, values and brackets in a file"));
     }
 
     @Test
@@ -369,7 +369,7 @@ class ConfigLoaderTest {
         assertThatExceptionOfType(InvalidConfigException.class)
                 .isThrownBy(() -> assertThat(ConfigLoader.load(file, new TestVocabulary()))
                         .isNull())
-                .withMessageStartingWith(file + ": found " + found + "; allowed: ");
+                .withMessageStartingWith(file + ": " + found + "; expected ");
     }
 
     private static MemberConfig member(String name, String metrics) {

@@ -60,8 +60,7 @@ class CheckCommandTest {
     @Test
     void aNameThatIsEmptyIsNotTakenForADirectory() {
         assertThat(cli.run("check", "--config", "").errLines())
-                .containsExactly(
-                        "the configuration file: found an empty name; allowed: a file that this user can read");
+                .containsExactly("the configuration file: empty file name; expected a readable file");
     }
 
     @Test
@@ -137,10 +136,7 @@ class CheckCommandTest {
                         write(GOOD.replace("leader-absent", "watcher-paused")).toString());
 
         assertThat(ended.code()).isEqualTo(ExitCode.USAGE);
-        assertThat(ended.errLines())
-                .singleElement()
-                .asString()
-                .contains("thresholds.watcher-paused: found an unknown key");
+        assertThat(ended.errLines()).singleElement().asString().contains("thresholds.watcher-paused: unknown key");
     }
 
     @Test

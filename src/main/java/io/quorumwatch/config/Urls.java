@@ -1,0 +1,96 @@
+package io.quorumwatch.config;
+
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Removes secrets from URLs before they are shown or stored. Providers put keys in the path as well as in the query, and a key cannot be
+ * recognised by its shape, so only well-known path segments and parameters are kept.
+ */
+public final class Urls {
+
+    /** Replaces each hidden part. A redacted URL is still a valid URL. */
+    public static final String REDACTED = "REDACTED";
+
+    private static final Pattern PUBLIC_SEGMENT = Pattern.compile(
+            "|v\\d{1,2}|api|sys|debug|actuator|prometheus|metrics|federate|status|healthz?|livez|readyz|rpc|entries|alerts|alertmanager|(web)?hooks?");
+    private static final String PUBLIC_QUERY = "format=prometheus";
+    private static final Pattern PARTS = Pattern.compile(
+            "(?<scheme>[A-Za-z][A-Za-z0-9+.-]*://)?(?:[^/?#]*@)?(?<server>[^/?#]*)(?<path>[^?#]*)(?:\\?(?<query>[^#]*))?(?<fragment>#.*)?",
+            Pattern.DOTALL);
+    private static final Pattern SERVER = Pattern.compile("(\\[[^]]*]|[^:]*)(:\\d{1,5})?");
+    private static final Pattern URL_IN_TEXT = Pattern.compile("(?i)https?://[^\\s\"<>]*[^\\s\"<>'.,;:)]");
+
+    /** Shorter values, such as the 1 of {@code ?chain=1}, would match ordinary text. */
+    private static final int MIN_SECRET_LENGTH = 6;
+
+    private Urls() {}
+
+    /** Returns the URL without credentials, and with its query and unknown path segments replaced. */
+    public static String redact(URI url) {
+        return redact(url.toString());
+    }
+
+    /** Like {@link #redact(URI)}, for text that may be a malformed or relative URL. */
+    public static String redact(String url) {
+        Matcher parts = PARTS.matcher(url);
+        // A password that contains a slash ends up where the port should be.
+        if (!parts.matches()
+                || (url.contains("@") && !SERVER.matcher(parts.group("server")).matches())) {
+            return REDACTED;
+        }
+        String path = Stream.of(parts.group("path").split("/", -1))
+                .map(segment -> PUBLIC_SEGMENT.matcher(segment).matches() ? segment : REDACTED)
+                .collect(Collectors.joining("/"));
+        String query = parts.group("query");
+        return Objects.toString(parts.group("scheme"), "")
+                + parts.group("server")
+                + path
+                + (query == null ? "" : "?" + (query.equals(PUBLIC_QUERY) ? query : REDACTED))
+                + (parts.group("fragment") == null ? "" : "#" + REDACTED);
+    }
+
+    /** Redacts every HTTP URL in the text. */
+    public static String redactAll(String text) {
+        return URL_IN_TEXT.matcher(text).replaceAll(url -> Matcher.quoteReplacement(redact(url.group())));
+    }
+
+    /** Removes the secret parts of a URL from text that may repeat them, such as an exception message or a server's error response. */
+    public static String scrub(String text, URI url) {
+        String scrubbed = redactAll(text);
+        String target =
+                Objects.toString(url.getRawPath(), "") + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+        if (!target.isEmpty()) {
+            scrubbed = scrubbed.replace(target, redact(target));
+        }
+        for (String secret : secrets(url)) {
+            scrubbed = scrubbed.replace(secret, REDACTED);
+        }
+        return scrubbed;
+    }
+
+    /** Returns the parts of a URL that may be secret, both encoded and decoded, longest first. */
+    public static List<String> secrets(URI url) {
+        Stream<String> segments = Stream.ofNullable(url.getRawPath()).flatMap(path -> Stream.of(path.split("/")));
+        Stream<String> credentials =
+                Stream.ofNullable(url.getRawUserInfo()).flatMap(user -> Stream.of(user.split(":")));
+        Stream<String> values = Stream.ofNullable(url.getRawQuery())
+                .flatMap(query -> Stream.of(query.split("&")))
+                .map(parameter -> parameter.substring(parameter.indexOf('=') + 1));
+        return Stream.concat(segments, Stream.concat(credentials, values))
+                .flatMap(raw -> Stream.of(raw, URLDecoder.decode(raw, StandardCharsets.UTF_8)))
+                .filter(part -> part.length() >= MIN_SECRET_LENGTH
+                        && !PUBLIC_SEGMENT.matcher(part).matches())
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
+    }
+}
