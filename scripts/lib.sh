@@ -14,7 +14,7 @@ fail() {
 
 # The programs that tests run against, each with Debian's package of it.
 # shellcheck disable=SC2034 # read by others
-test_programs='etcd:etcd-server prometheus:prometheus promtool:prometheus logrotate:logrotate
+test_programs='etcd:etcd-server etcdctl:etcd-client prometheus:prometheus promtool:prometheus logrotate:logrotate
   prometheus-alertmanager:prometheus-alertmanager amtool:prometheus-alertmanager
   systemd-journal-remote:systemd-journal-remote systemd-journal-gatewayd:systemd-journal-remote
   journalctl:systemd systemd-socket-activate:systemd'

@@ -53,10 +53,22 @@ public final class Addresses {
     private Addresses() {}
 
     /**
+     * Internal, local: a {@code request} probes and then scrapes every member of the cluster. Request and reply have no body.
+     *
+     * <p><b>Answered by</b> the cluster's scraper, after it has published an extra reading of every member whose probe and scrape both
+     * started after the request. <b>Repetition</b>: concurrent requests share one refresh, and refreshes are at least a second apart.
+     * <b>Silence</b> or a failure means that there is no fresh evidence.
+     */
+    public static String refresh(String cluster) {
+        return "quorumwatch.refresh." + cluster;
+    }
+
+    /**
      * What each look at a member of the cluster said, a {@link MemberReading}.
      *
      * <p><b>Sent by</b> the cluster's scraper, the only sender. <b>When</b>: once for every member and tick, also when the look failed;
-     * and once more for an extra look after a connection closed unexpectedly, at most one for each member and second.
+     * and once more for an extra look after a connection closed unexpectedly, a probe result changed or a {@link #refresh} was
+     * requested, at most one for each member and second.
      * <b>Order</b>: of one member, {@code askedAt} never goes back; the members of one tick arrive as they answer, not in the order of
      * the configuration. <b>Repetition</b>: a reading is never sent twice, though two in a row may say the same. <b>Silence</b> of
      * one member for more than the poll period and the deadline means that the scraper itself stands still: a member that is down is not

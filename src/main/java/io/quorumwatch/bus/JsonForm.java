@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <caption>Fields</caption>
  * <tr><td>{@link MemberReading}</td><td>kind ("reading"), watched, member, role, asked_at, answered_at, failure (its word, or null),
  *     extra, restarted, signals (an object by {@link Signal#word()}), links (an object, true where up), identity, group, network,
- *     error, complaint</td></tr>
+ *     error, complaint, status (the components of {@link MemberStatus} in snake case; left out when nothing is known)</td></tr>
  * <tr><td>{@link Verdict}</td><td>kind ("verdict"), at, watched, concern, condition, subject, state, previous, severity, since, reason,
  *     evidence</td></tr>
  * <tr><td>{@link HealthReport}</td><td>the body of {@code /health}: schema_version, status, generated_at, causes, details, components by
@@ -121,6 +121,9 @@ public final class JsonForm {
         put(json, "network", reading.network());
         put(json, "error", reading.error());
         put(json, "complaint", reading.complaint());
+        if (!reading.status().equals(MemberStatus.NONE)) {
+            json.put("status", MemberStatusJson.write(reading.status()));
+        }
         return json;
     }
 

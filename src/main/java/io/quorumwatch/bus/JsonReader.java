@@ -61,7 +61,8 @@ final class JsonReader {
                 json.textOrNull("group"),
                 json.textOrNull("network"),
                 json.textOrNull("error"),
-                json.textOrNull("complaint"));
+                json.textOrNull("complaint"),
+                MemberStatusJson.read(json.object("status")));
     }
 
     private static LogEvent event(JsonFields json) {

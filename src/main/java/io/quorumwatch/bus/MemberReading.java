@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param error more of why there is no page, for people, in at most 200 characters: what is wrong with a certificate, the status of an
  *     answer; null when there is a page or no more is known
  * @param complaint what the member itself calls wrong, for people, in at most 200 characters; null when it complains of nothing
+ * @param status probe results, membership and alarms; {@link MemberStatus#NONE} when the scrape failed
  */
 public record MemberReading(
         String watched,
@@ -40,7 +41,8 @@ public record MemberReading(
         @Nullable String group,
         @Nullable String network,
         @Nullable String error,
-        @Nullable String complaint)
+        @Nullable String complaint,
+        MemberStatus status)
         implements BusMessage {
 
     /** The {@link #error} of a look whose time ran out before there was a connection. */
@@ -51,6 +53,42 @@ public record MemberReading(
 
     public MemberReading {
         links = Map.copyOf(links);
+    }
+
+    /** A reading without a status. */
+    public MemberReading(
+            String watched,
+            String member,
+            String role,
+            Instant askedAt,
+            Instant answeredAt,
+            @Nullable ScrapeFailure failure,
+            boolean extra,
+            boolean restarted,
+            Signals signals,
+            Map<String, Boolean> links,
+            @Nullable String identity,
+            @Nullable String group,
+            @Nullable String network,
+            @Nullable String error,
+            @Nullable String complaint) {
+        this(
+                watched,
+                member,
+                role,
+                askedAt,
+                answeredAt,
+                failure,
+                extra,
+                restarted,
+                signals,
+                links,
+                identity,
+                group,
+                network,
+                error,
+                complaint,
+                MemberStatus.NONE);
     }
 
     /** A look with a page, or one of whose failure nothing but the word is known. */
@@ -128,6 +166,11 @@ public record MemberReading(
 
     /** The same look, as one that shows these signals. */
     public MemberReading with(Signals others) {
+        return with(others, status);
+    }
+
+    /** A copy with the given signals and status. */
+    public MemberReading with(Signals others, MemberStatus otherStatus) {
         return new MemberReading(
                 watched,
                 member,
@@ -143,7 +186,8 @@ public record MemberReading(
                 group,
                 network,
                 error,
-                complaint);
+                complaint,
+                otherStatus);
     }
 
     /**

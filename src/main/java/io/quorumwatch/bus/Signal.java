@@ -113,7 +113,13 @@ public enum Signal implements Word {
     /** For how long the oldest message has waited to be checked, seconds; 0 when none waits. */
     MESSAGES_UNDECIDED,
     /** 1 when the member's chain has replaced a block that was final. */
-    FINALITY_BROKEN;
+    FINALITY_BROKEN,
+    /** Revision of the member's data. Members that have applied the same entries have the same revision. */
+    REVISION,
+    /** 1 while the member defragments its database and serves no requests. */
+    DEFRAGMENTING,
+    /** Estimate of how many more client connections the member accepts. */
+    CONNECTION_HEADROOM;
 
     private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

@@ -97,6 +97,32 @@ public enum Condition {
             Severity.CRITICAL,
             "the database has reached its quota and refuses writes",
             "etcd: quota"),
+    CORRUPTION_ALARM(
+            Concern.RAFT,
+            null,
+            AT_ONCE,
+            Severity.CRITICAL,
+            "a corruption alarm is armed and the cluster rejects writes",
+            "Inconsistent data"),
+    REVISION_DIVERGED(
+            Concern.RAFT,
+            null,
+            AT_ONCE,
+            Severity.CRITICAL,
+            "members have different data at the same applied index",
+            "Inconsistent data"),
+    APPLY_STALLED(
+            Concern.RAFT,
+            seconds(10),
+            seconds(20),
+            "a member does not apply committed entries",
+            "Client requests fail"),
+    NO_SERVING_MEMBER(
+            Concern.RAFT,
+            seconds(10),
+            seconds(20),
+            "the cluster has a leader, but no member serves clients",
+            "Client requests fail"),
     QUORUM_WRITES_LOST(
             Concern.RAFT,
             seconds(60),
@@ -157,6 +183,14 @@ public enum Condition {
             "TDX attestation expiry"),
 
     MEMBER_DOWN(Concern.MEMBER, AT_ONCE, null, "a member does not answer", "Committee quorum loss"),
+    CONNECTIONS_FAILING(
+            Concern.MEMBER,
+            seconds(5),
+            minutes(5),
+            "a running member does not accept new connections",
+            "Client requests fail"),
+    CERTIFICATE_EXPIRING(
+            Concern.MEMBER, AT_ONCE, AT_ONCE, "a member's TLS certificate expires soon or has expired", "Certificates"),
     MEMBER_BOOTING(Concern.MEMBER, minutes(2), null, "a member answers but has not joined", "Discovery is slow"),
     MEMBER_HUNG(
             Concern.MEMBER, seconds(10), seconds(60), "a member answers but its group stands still", "Stuck rounds"),
@@ -357,6 +391,10 @@ public enum Condition {
     private boolean isParticular() {
         return switch (this) {
             case HISTORY_LOST,
+                    CORRUPTION_ALARM,
+                    REVISION_DIVERGED,
+                    APPLY_STALLED,
+                    NO_SERVING_MEMBER,
                     PROPOSALS_FAILING,
                     FSYNC_SLOW,
                     BACKEND_COMMIT_SLOW,
@@ -389,7 +427,7 @@ public enum Condition {
      * the week. Of all others a little relief is no reason to be quieter.
      */
     public boolean growsQuieter() {
-        return this == ATTESTATION_EXPIRING;
+        return this == ATTESTATION_EXPIRING || this == CERTIFICATE_EXPIRING;
     }
 
     /** Which judge judges it. */

@@ -92,6 +92,19 @@ public final class Explanation {
             case DATABASE_FULL ->
                 "The database was at its quota in {raft-readings} readings in a row. It refuses writes until there "
                         + "is room and the alarm is disarmed; the first write that succeeds shows that.";
+            case CORRUPTION_ALARM ->
+                "A consistency check found different data on one member. Writes fail until the alarm is disarmed.";
+            case REVISION_DIVERGED ->
+                "In {raft-readings} comparisons in a row, a member's revision did not match that of its peers for "
+                        + "the entries it had applied. Reads return different results depending on the member.";
+            case APPLY_STALLED ->
+                "A member's applied index is below its commit index and does not advance. Requests to it time out.";
+            case NO_SERVING_MEMBER ->
+                "Every running voter is stalled, fails its health check or does not accept new connections.";
+            case CONNECTIONS_FAILING -> "A member responds on the agent's existing connection, but not on a new one.";
+            case CERTIFICATE_EXPIRING ->
+                "A member's TLS certificate expires in less than {certificate-warning-hours} hours. It pages "
+                        + "below {certificate-page-hours} hours. After expiry, new connections fail.";
             case QUORUM_WRITES_LOST ->
                 "Too few followers confirm what the leader writes, so that every write waits for object storage.";
             case OBJECT_STORAGE_BEHIND ->

@@ -26,6 +26,10 @@ public enum Limit {
     STARTS_WARNING("crash-loop-starts-warning", NumberRange.COUNT, 2),
     /** Starts in 30 minutes from which a member's crash loop pages. */
     STARTS_PAGE("crash-loop-starts-page", NumberRange.COUNT, 3),
+    /** Hours before a TLS certificate expires at which it warns. */
+    CERTIFICATE_WARNING_HOURS("certificate-warning-hours", 14 * 24),
+    /** Hours before a TLS certificate expires at which it pages. */
+    CERTIFICATE_PAGE_HOURS("certificate-page-hours", 24),
     /** Share of members unseen beyond which the watcher is blind. */
     BLIND_SHARE("blind-share", NumberRange.SHARE, 1.0 / 3.0),
     /** Rounds in a row that must be slow. */

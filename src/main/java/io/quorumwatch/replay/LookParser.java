@@ -77,7 +77,8 @@ final class LookParser {
                 failure,
                 node.path("error").isTextual() ? 0 : node.path("status").asInt(),
                 node.path("body").asText(""),
-                node.path("extra").asBoolean());
+                node.path("extra").asBoolean(),
+                ProbeJson.read(node));
     }
 
     private static boolean isTime(JsonNode at) {

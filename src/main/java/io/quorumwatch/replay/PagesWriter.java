@@ -49,6 +49,7 @@ final class PagesWriter implements Closeable {
         if (look.extra()) {
             json.writeBooleanField("extra", true);
         }
+        ProbeJson.write(json, look.probe());
         json.writeEndObject();
         json.writeRaw('\n');
     }

@@ -1,6 +1,7 @@
 package io.quorumwatch.replay;
 
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.source.scrape.ProbeResult;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the answer's HTTP status; 0 when there is none
  * @param body what was answered, in the characters of {@link PageText}; empty when nothing was
  * @param extra whether it was asked out of turn, because a connection closed unexpectedly
+ * @param probe the latest probe of the member; null if none was recorded
  */
 public record RecordedLook(
         long line,
@@ -24,4 +26,19 @@ public record RecordedLook(
         @Nullable ScrapeFailure failure,
         int status,
         String body,
-        boolean extra) {}
+        boolean extra,
+        @Nullable ProbeResult probe) {
+
+    /** A scrape without a probe. */
+    public RecordedLook(
+            long line,
+            Instant askedAt,
+            Instant answeredAt,
+            String member,
+            @Nullable ScrapeFailure failure,
+            int status,
+            String body,
+            boolean extra) {
+        this(line, askedAt, answeredAt, member, failure, status, body, extra, null);
+    }
+}

@@ -130,7 +130,8 @@ final class ReplayedCluster {
                 isAnothers ? "status " + look.status() : null,
                 page.page(),
                 look.extra(),
-                null));
+                null,
+                look.probe()));
         return reading.signals().isFalse(Signal.IN_GROUP) && hides(look.body()) ? withoutGroup(reading) : reading;
     }
 

@@ -166,6 +166,7 @@ public final class MemberRules implements Rules {
                 continue; // Known from its log only: there is no page that could fail.
             }
             DownPart.assess(now, plan, member, findings);
+            ConnectionRules.assess(now, plan, member, findings);
             resources.assess(now, member, findings);
             traffic.assess(now, view, member, findings);
             OwnWordPart.assess(now, plan, member, findings);

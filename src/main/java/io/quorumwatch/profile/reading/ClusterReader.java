@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.reading;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
@@ -17,6 +18,7 @@ import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.PageFormat;
+import io.quorumwatch.source.scrape.ProbePlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -60,6 +62,11 @@ public final class ClusterReader implements LookReader {
     @Override
     public Set<String> wantedFamilies() {
         return families;
+    }
+
+    @Override
+    public ProbePlan probes() {
+        return deriver.probes();
     }
 
     @Override
@@ -142,7 +149,7 @@ public final class ClusterReader implements LookReader {
         Map<String, Boolean> links = profile.groupRoles().contains(role)
                 ? links(member, page, derivation, memory, signals, look.answeredAt())
                 : Map.of();
-        return new MemberReading(
+        MemberReading reading = new MemberReading(
                 look.watched(),
                 member,
                 role,
@@ -157,7 +164,11 @@ public final class ClusterReader implements LookReader {
                 derivation.group(),
                 derivation.network(),
                 null,
-                derivation.complaint());
+                derivation.complaint(),
+                look.probe() == null
+                        ? MemberStatus.NONE
+                        : MemberStatus.of(look.probe().connection()));
+        return deriver.enrich(reading, look, page);
     }
 
     private Signals.Builder signals(Look look, PageIndex page, Derivation derivation, MemberMemory memory) {

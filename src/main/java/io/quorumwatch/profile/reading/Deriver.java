@@ -1,10 +1,12 @@
 package io.quorumwatch.profile.reading;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.ProbePlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,16 @@ public interface Deriver {
 
     /** Takes in the pages of one cluster in their order. */
     Derivation derive(Look look, PageIndex page, boolean restarted);
+
+    /** How the members are probed beside the scrape. */
+    default ProbePlan probes() {
+        return ProbePlan.CONNECTION_ONLY;
+    }
+
+    /** Adds what the responses in {@link Look#probe()} say to the reading of a successful scrape. */
+    default MemberReading enrich(MemberReading reading, Look look, PageIndex page) {
+        return reading;
+    }
 
     /** The cluster has only these members from now on: what is remembered of others is forgotten. */
     default void keepOnly(Set<String> members) {}
