@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param failure why there is no page; null when there is one
  * @param error more of why, for people; null where there is a page, or no more is known
  * @param page what was read; empty when the look failed
- * @param extra whether the look was asked because a connection closed unexpectedly
+ * @param extra whether the look was asked out of turn: after an unexpected close, a changed probe result or a refresh request
  * @param body the page as it was written; null when there is none, and where nobody keeps pages ({@link ScrapeSettings#keptBytes})
+ * @param probe the latest completed probe of the member; null before the first
  */
 public record Look(
         String watched,
@@ -29,7 +30,22 @@ public record Look(
         @Nullable String error,
         Page page,
         boolean extra,
-        @Nullable ByteBuffer body) {
+        @Nullable ByteBuffer body,
+        @Nullable ProbeResult probe) {
+
+    /** A scrape without a probe. */
+    public Look(
+            String watched,
+            MemberConfig member,
+            Instant askedAt,
+            Instant answeredAt,
+            @Nullable ScrapeFailure failure,
+            @Nullable String error,
+            Page page,
+            boolean extra,
+            @Nullable ByteBuffer body) {
+        this(watched, member, askedAt, answeredAt, failure, error, page, extra, body, null);
+    }
 
     /** A look of whose failure nothing but the word is known, and whose page nobody keeps. */
     public Look(
@@ -41,5 +57,10 @@ public record Look(
             Page page,
             boolean extra) {
         this(watched, member, askedAt, answeredAt, failure, null, page, extra, null);
+    }
+
+    /** A copy that carries the given probe. */
+    public Look withProbe(@Nullable ProbeResult latest) {
+        return new Look(watched, member, askedAt, answeredAt, failure, error, page, extra, body, latest);
     }
 }

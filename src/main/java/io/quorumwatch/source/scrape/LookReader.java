@@ -35,6 +35,11 @@ public interface LookReader {
         return null;
     }
 
+    /** How the members are probed beside the scrape. */
+    default ProbePlan probes() {
+        return ProbePlan.CONNECTION_ONLY;
+    }
+
     /** The cluster has these members from now on, all else being the same; what is remembered of those that left is forgotten. */
     default void change(ClusterConfig cluster) {}
 

@@ -1,0 +1,97 @@
+package io.quorumwatch.bus;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts of a {@link MemberReading} that are not numbers. They come from the latest probe, or from metrics where probes are
+ * unavailable. Null means unknown. Member ids have the format of {@link MemberReading#identity()}.
+ *
+ * @param connection the latest attempt to reach the member over a new connection
+ * @param healthy the result of the member's own health check; false if the check timed out
+ * @param clusterId the id of the cluster that the member belongs to
+ * @param members the cluster's membership as this member lists it
+ * @param knownIds the members that this member's metrics prove to exist, including itself, learners and members that are down; a lower
+ *     bound for use when {@code members} is unknown
+ * @param roleUncertain whether the member may be a learner although {@link Signal#LEARNER} is 0
+ * @param alarms the armed alarms of the whole cluster
+ * @param probesUnavailable why the member does not answer the profile's probes; null if it does, or if the profile has none
+ */
+public record MemberStatus(
+        @Nullable Connection connection,
+        @Nullable Boolean healthy,
+        @Nullable String clusterId,
+        @Nullable List<Peer> members,
+        List<String> knownIds,
+        boolean roleUncertain,
+        @Nullable List<Alarm> alarms,
+        @Nullable String probesUnavailable) {
+
+    /** Nothing is known. */
+    public static final MemberStatus NONE = of(null);
+
+    public MemberStatus {
+        members = members == null ? null : List.copyOf(members);
+        knownIds = List.copyOf(knownIds);
+        alarms = alarms == null ? null : List.copyOf(alarms);
+    }
+
+    /** The status of a member whose profile has no probes of its own. */
+    public static MemberStatus of(@Nullable Connection connection) {
+        return new MemberStatus(connection, null, null, null, List.of(), false, null, null);
+    }
+
+    /** Whether the latest new connection got no response. */
+    public boolean connectionFailed() {
+        return connection != null && connection.failure() != null;
+    }
+
+    /** When the member's TLS certificate expires; null without TLS and before the first handshake. */
+    public @Nullable Instant certificateExpiry() {
+        return connection == null ? null : connection.certificateExpiry();
+    }
+
+    /**
+     * One attempt to get a response over a new connection.
+     *
+     * @param at when the probe started
+     * @param failure why there was no response; null if there was one, whatever its HTTP status
+     * @param error details of the failure
+     * @param certificateExpiry from the latest successful TLS handshake, which may be an earlier one
+     */
+    public record Connection(
+            Instant at,
+            @Nullable ScrapeFailure failure,
+            @Nullable String error,
+            @Nullable Instant certificateExpiry) {}
+
+    /**
+     * An entry of the cluster's member list.
+     *
+     * @param name the member's name in the watched system, which may differ from its configured name; empty until it first starts
+     */
+    public record Peer(String id, String name, boolean learner) {
+
+        /** False for a member that was added and has never run. */
+        public boolean started() {
+            return !name.isEmpty();
+        }
+    }
+
+    /**
+     * An alarm that makes the cluster reject writes until an operator disarms it.
+     *
+     * @param memberId the member that it was raised for
+     * @param inferred whether it was inferred from metrics instead of being reported by a probe
+     */
+    public record Alarm(AlarmType type, @Nullable String memberId, boolean inferred) {}
+
+    /** Why an alarm was raised. */
+    public enum AlarmType implements Word {
+        /** A database reached its quota. */
+        NO_SPACE,
+        /** A consistency check failed. */
+        CORRUPT
+    }
+}

@@ -1,0 +1,89 @@
+package io.quorumwatch.replay;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.bus.MemberStatus.Connection;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.source.scrape.ProbeResult;
+import io.quorumwatch.source.scrape.ProbeResult.Response;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The optional {@code probe} field of a recorded scrape. Each line repeats the latest probe, so a recording can be cut anywhere. */
+final class ProbeJson {
+
+    private ProbeJson() {}
+
+    static void write(JsonGenerator json, @Nullable ProbeResult probe) throws IOException {
+        if (probe == null) {
+            return;
+        }
+        Connection connection = probe.connection();
+        json.writeObjectFieldStart("probe");
+        json.writeNumberField("at", connection.at().toEpochMilli());
+        writeFailure(json, connection.failure());
+        if (connection.error() != null) {
+            json.writeStringField("detail", connection.error());
+        }
+        if (connection.certificateExpiry() != null) {
+            json.writeNumberField(
+                    "certificate_expiry", connection.certificateExpiry().toEpochMilli());
+        }
+        json.writeObjectFieldStart("responses");
+        for (Map.Entry<String, Response> response : new TreeMap<>(probe.responses()).entrySet()) {
+            json.writeObjectFieldStart(response.getKey());
+            json.writeNumberField("status", response.getValue().status());
+            json.writeStringField("body", response.getValue().body());
+            writeFailure(json, response.getValue().failure());
+            json.writeEndObject();
+        }
+        json.writeEndObject();
+        json.writeEndObject();
+    }
+
+    /** Returns null if the line has no probe with a time; the scrape is then evaluated from its metrics alone. */
+    static @Nullable ProbeResult read(JsonNode line) {
+        JsonNode probe = line.path("probe");
+        Instant at = time(probe.path("at"));
+        if (at == null) {
+            return null;
+        }
+        Map<String, Response> responses = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> entry : probe.path("responses").properties()) {
+            JsonNode response = entry.getValue();
+            responses.put(
+                    entry.getKey(),
+                    new Response(
+                            response.path("status").asInt(),
+                            response.path("body").asText(),
+                            failure(response)));
+        }
+        Instant expiry = time(probe.path("certificate_expiry"));
+        return new ProbeResult(
+                new Connection(at, failure(probe), probe.path("detail").textValue(), expiry), responses);
+    }
+
+    private static void writeFailure(JsonGenerator json, @Nullable ScrapeFailure failure) throws IOException {
+        if (failure != null) {
+            json.writeStringField("error", failure.word());
+        }
+    }
+
+    private static @Nullable ScrapeFailure failure(JsonNode parent) {
+        if (!parent.hasNonNull("error")) {
+            return null;
+        }
+        return Arrays.stream(ScrapeFailure.values())
+                .filter(failure -> failure.word().equals(parent.path("error").asText()))
+                .findFirst()
+                .orElse(ScrapeFailure.INTERNAL);
+    }
+
+    private static @Nullable Instant time(JsonNode millis) {
+        return millis.isNumber() ? Instant.ofEpochMilli(millis.asLong()) : null;
+    }
+}

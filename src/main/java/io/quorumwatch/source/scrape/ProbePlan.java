@@ -1,0 +1,43 @@
+package io.quorumwatch.source.scrape;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a profile probes its members. Every probe opens a new connection to the host and port of the member's metrics URL.
+ *
+ * @param requests read-only requests, sent in order; without any, the probe is a {@code HEAD} request for the metrics URL
+ * @param login how to get a token for the requests; null if the member accepts the credentials of the scrape
+ */
+public record ProbePlan(List<Request> requests, @Nullable Login login) {
+
+    /** Only checks that a new connection works, and reads the certificate. */
+    public static final ProbePlan CONNECTION_ONLY = new ProbePlan(List.of(), null);
+
+    public ProbePlan {
+        requests = List.copyOf(requests);
+    }
+
+    /**
+     * One HTTP request.
+     *
+     * @param name identifies the response in results and recordings
+     * @param path replaces the last segment of the metrics path, so that the prefix of a reverse proxy is kept
+     * @param json the body of a {@code POST} request; null for {@code GET}
+     */
+    public record Request(
+            String name, String path, @Nullable String json) {}
+
+    /** Exchanges the member's basic credentials for a token. Neither is part of a {@link ProbeResult}. */
+    public interface Login {
+
+        /** Whether the response says that the token is missing or has expired. */
+        boolean isRequiredBy(ProbeResult.Response response);
+
+        Request request(String user, String password);
+
+        /** The value for the {@code Authorization} header; null if the login failed. */
+        @Nullable
+        String token(ProbeResult.Response response);
+    }
+}
