@@ -48,7 +48,7 @@ final class NameServer {
                 : new InetSocketAddress(host, options.getPort());
         var transport = this.vertx.transport();
         resolver = new DnsNameResolverBuilder(this.vertx.getOrCreateContext().nettyEventLoop())
-                .datagramChannelFactory(transport::datagramChannel)
+                .datagramChannelFactory(transport.datagramChannelFactory())
                 .socketChannelFactory(
                         () -> (SocketChannel) transport.channelFactory(false).newChannel())
                 .nameServerProvider(new SingletonDnsServerAddressStreamProvider(address))

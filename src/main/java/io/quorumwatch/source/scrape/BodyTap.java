@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.impl.HttpClientConnectionInternal;
+import io.vertx.core.http.impl.HttpClientConnection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ final class BodyTap extends ChannelInboundHandlerAdapter {
     /** The tap of a new connection; one that never opens when it is a connection that has no such place. */
     static BodyTap of(HttpConnection connection) {
         BodyTap tap = new BodyTap();
-        if (connection instanceof HttpClientConnectionInternal known) {
+        if (connection instanceof HttpClientConnection known) {
             ChannelHandlerContext vertx = known.channelHandlerContext();
             vertx.pipeline().addBefore(vertx.name(), null, tap);
         }

@@ -4,7 +4,7 @@ import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.impl.HttpClientConnectionInternal;
+import io.vertx.core.http.impl.HttpClientConnection;
 import jdk.net.ExtendedSocketOptions;
 
 /**
@@ -25,7 +25,7 @@ final class TcpKeepAlive {
     private TcpKeepAlive() {}
 
     static void enable(HttpConnection connection) {
-        if (connection instanceof HttpClientConnectionInternal known
+        if (connection instanceof HttpClientConnection known
                 && known.channelHandlerContext().channel().isOpen()) {
             ChannelConfig socket = known.channelHandlerContext().channel().config();
             socket.setOption(ChannelOption.SO_KEEPALIVE, true);

@@ -11,7 +11,7 @@ import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.impl.HttpClientConnectionInternal;
+import io.vertx.core.http.impl.HttpClientConnection;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
 import java.util.Objects;
@@ -32,7 +32,7 @@ class TcpKeepAliveVertxTest {
 
         Connector.Opened opened = await(OnContext.run(vertx.getOrCreateContext(), () -> connector.open(target)));
 
-        var itself = (HttpClientConnectionInternal) opened.connection().exceptionHandler(ignored -> {});
+        var itself = (HttpClientConnection) opened.connection().exceptionHandler(ignored -> {});
         ChannelConfig socket = itself.channelHandlerContext().channel().config();
         assertThat(socket.getOption(ChannelOption.SO_KEEPALIVE)).isTrue();
         assertThat(socket.getOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE)))
