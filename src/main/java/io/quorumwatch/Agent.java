@@ -123,7 +123,7 @@ public final class Agent extends VerticleBase {
         sources = new Sources(profiles, config.agent().journalDirectory(), () -> vertx.eventBus(), pulse, clock);
         inForce = new ConfigInForce(config, plans, desks, judges, sources, pulse);
         discovery = new MemberDiscovery(
-                cluster -> MemberTerms.of(profiles.profile(cluster.profile()).terms()),
+                cluster -> MemberTerms.of(profiles.profile(cluster).terms()),
                 new Finds(),
                 DiscoverySettings.usual(),
                 clock);

@@ -65,7 +65,7 @@ class ArchitectureTest {
     @Test
     void theDataGoOneWay() {
         onlyKnows("source", "bus", "config", "disk", "time");
-        onlyKnows("profile", "bus", "config", "source", "time");
+        onlyKnows("profile", "bus", "catalogue", "config", "judge", "source", "time");
         onlyKnows("judge", "bus", "catalogue", "config", "time");
         onlyKnows("desk", "bus", "catalogue", "config", "disk", "time");
         onlyKnows("face", "bus", "catalogue", "config", "time", "desk");

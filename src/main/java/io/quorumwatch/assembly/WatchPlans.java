@@ -1,7 +1,7 @@
 package io.quorumwatch.assembly;
 
 import io.quorumwatch.bus.Concern;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.JudgedConditions;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
@@ -52,13 +52,13 @@ public final class WatchPlans {
     private record Planned(ClusterConfig cluster, WatchPlan plan) {}
 
     private WatchPlan plan(ClusterConfig cluster) {
-        Profile profile = profiles.profile(cluster.profile());
+        Profile profile = profiles.profile(cluster);
         return WatchPlan.of(cluster, profile.voters(), profile.thresholds());
     }
 
     /** What the desk must know of each cluster. */
     static List<ExpectedCluster> forHealth(List<WatchPlan> plans) {
-        Map<String, Set<Condition>> judged = JudgedConditions.of(plans);
+        Map<String, Set<ConditionSpec>> judged = JudgedConditions.enabled(plans);
         return plans.stream()
                 .map(plan -> new ExpectedCluster(
                         plan.watched(),
@@ -69,27 +69,27 @@ public final class WatchPlans {
                 .toList();
     }
 
-    private static Set<Concern> concerns(Set<Condition> conditions) {
-        return conditions.stream().map(Condition::concern).collect(Collectors.toUnmodifiableSet());
+    private static Set<Concern> concerns(Set<ConditionSpec> conditions) {
+        return conditions.stream().map(ConditionSpec::concern).collect(Collectors.toUnmodifiableSet());
     }
 
     /** What the metrics must know of each cluster, and of the agent itself. */
     List<MeteredCluster> forMetrics(List<WatchPlan> plans) {
-        Map<String, Set<Condition>> judged = JudgedConditions.of(plans);
+        Map<String, Set<ConditionSpec>> judged = JudgedConditions.enabled(plans);
         List<MeteredCluster> watched = new ArrayList<>();
         for (WatchPlan plan : plans) {
             ClusterConfig cluster = plan.cluster();
-            Set<String> electoralRoles = profiles.profile(cluster.profile()).electoralRoles();
+            Set<String> electoralRoles = profiles.profile(cluster).electoralRoles();
             Set<String> keys = keys(judged.getOrDefault(cluster.name(), Set.of()));
             watched.add(MeteredCluster.of(cluster, electoralRoles, keys));
         }
         WatchPlan agent = WatchPlan.ofAgent();
-        Set<String> ofAgent = keys(JudgedConditions.of(List.of(agent)).getOrDefault(agent.watched(), Set.of()));
+        Set<String> ofAgent = keys(JudgedConditions.enabled(List.of(agent)).getOrDefault(agent.watched(), Set.of()));
         watched.add(new MeteredCluster(agent.watched(), Set.of(), Set.of(), agent.staleAfter(), ofAgent));
         return watched;
     }
 
-    private static Set<String> keys(Set<Condition> conditions) {
-        return conditions.stream().map(Condition::key).collect(Collectors.toUnmodifiableSet());
+    private static Set<String> keys(Set<ConditionSpec> conditions) {
+        return conditions.stream().map(ConditionSpec::key).collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.config;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the configured members, names unique
  * @param discover where more members come from
  * @param options probe, connection and readiness settings
+ * @param userProfile the definition of its profile if that comes from {@code profile-files}; null for a built-in profile
  */
 public record ClusterConfig(
         String name,
@@ -29,7 +31,8 @@ public record ClusterConfig(
         Map<String, ThresholdOverride> thresholds,
         List<MemberConfig> members,
         @Nullable DiscoverConfig discover,
-        ClusterOptions options) {
+        ClusterOptions options,
+        @Nullable UserProfile userProfile) {
 
     /** The agent's own name among the clusters, in verdicts, components and logs. No cluster may have it: it would hide behind them. */
     public static final String AGENT = "agent";
@@ -60,7 +63,13 @@ public record ClusterConfig(
                 thresholds,
                 members,
                 discover,
-                ClusterOptions.DEFAULTS);
+                ClusterOptions.DEFAULTS,
+                null);
+    }
+
+    /** Whether the other cluster's profile has the same name and the same definition. */
+    public boolean hasSameProfile(ClusterConfig other) {
+        return profile.equals(other.profile) && Objects.equals(userProfile, other.userProfile);
     }
 
     /** How long a look stands for its member when no other follows: three poll periods and the deadline of the last look. */
@@ -71,12 +80,32 @@ public record ClusterConfig(
     /** The same cluster with other members, as discovery finds them. */
     public ClusterConfig withMembers(List<MemberConfig> found) {
         return new ClusterConfig(
-                name, profile, pollEvery, scrapeTimeout, critical, parameters, thresholds, found, discover, options);
+                name,
+                profile,
+                pollEvery,
+                scrapeTimeout,
+                critical,
+                parameters,
+                thresholds,
+                found,
+                discover,
+                options,
+                userProfile);
     }
 
     /** Returns a copy with other options. */
     public ClusterConfig withOptions(ClusterOptions changed) {
         return new ClusterConfig(
-                name, profile, pollEvery, scrapeTimeout, critical, parameters, thresholds, members, discover, changed);
+                name,
+                profile,
+                pollEvery,
+                scrapeTimeout,
+                critical,
+                parameters,
+                thresholds,
+                members,
+                discover,
+                changed,
+                userProfile);
     }
 }

@@ -65,8 +65,9 @@ final class ClusterReader {
         ClusterOptions options = options(section);
         Section parameterSection = section.section("parameters");
         Parameters parameters = terms == null ? Parameters.NONE : ParametersReader.read(parameterSection, terms);
-        Map<String, ThresholdOverride> thresholds =
-                new ThresholdsReader(vocabulary).read(section.section("thresholds"));
+        Map<String, ThresholdOverride> thresholds = new ThresholdsReader(
+                        vocabulary, profile == null ? ProfileKeys.NONE : vocabulary.keys(profile))
+                .read(section.section("thresholds"));
         Access access = new AccessReader(files).read(section, Access.PLAIN, null);
         Setting memberList = section.find("members");
         List<Setting> items = memberList == null ? List.of() : memberList.items();
@@ -96,7 +97,8 @@ final class ClusterReader {
                 thresholds,
                 members,
                 discovers ? discover : null,
-                options);
+                options,
+                vocabulary.userProfile(profile));
     }
 
     private ClusterOptions options(Section section) {

@@ -25,7 +25,7 @@ public final class ConfigLoader {
         Section root = ConfigFile.parse(text, problems);
         Path parent = file.getParent();
         FilePaths files = new FilePaths(parent == null ? Path.of("") : parent);
-        AgentConfig config = new AgentReader(vocabulary, files).read(root);
+        AgentConfig config = new AgentReader(ProfileFiles.load(root, files, vocabulary, problems), files).read(root);
         problems.throwIfAny();
         return config;
     }

@@ -1,8 +1,10 @@
 package io.quorumwatch.config;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What a configuration may say beyond its fixed keys; implemented by those who know the profiles and the conditions. */
 public interface ConfigVocabulary {
@@ -21,6 +23,21 @@ public interface ConfigVocabulary {
 
     /** The numbers that may stand under {@code thresholds}, by the key of their limit. */
     Map<String, NumberRange> limits();
+
+    /** The keys that the profile adds to {@link #conditions()} and {@link #limits()}. */
+    default ProfileKeys keys(String profile) {
+        return ProfileKeys.NONE;
+    }
+
+    /** Returns a vocabulary that also contains the profiles in these files. */
+    default ConfigVocabulary withProfiles(List<UserProfile.File> files) throws InvalidConfigException {
+        return this;
+    }
+
+    /** The definition of a profile added by {@link #withProfiles}; null for a built-in profile. */
+    default @Nullable UserProfile userProfile(String name) {
+        return null;
+    }
 
     /** The type of a parameter. */
     enum ParameterType {

@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 /** Reads what the operator overrides of the catalogue of conditions. */
 final class ThresholdsReader {
 
-    private final ConfigVocabulary vocabulary;
+    private final ProfileKeys keys;
 
-    ThresholdsReader(ConfigVocabulary vocabulary) {
-        this.vocabulary = vocabulary;
+    ThresholdsReader(ConfigVocabulary vocabulary, ProfileKeys profile) {
+        this.keys = profile.plus(vocabulary.conditions(), vocabulary.limits());
     }
 
     Map<String, ThresholdOverride> read(Section section) {
         Map<String, ThresholdOverride> overrides = new TreeMap<>();
-        for (Map.Entry<String, NumberRange> range : new TreeMap<>(vocabulary.limits()).entrySet()) {
+        for (Map.Entry<String, NumberRange> range : new TreeMap<>(keys.limits()).entrySet()) {
             String key = range.getKey();
             Setting setting = section.find(key);
             Double limit = setting == null ? null : setting.number(range.getValue());
@@ -25,9 +25,9 @@ final class ThresholdsReader {
                 overrides.put(key, new ThresholdOverride(true, null, null, null, limit));
             }
         }
-        for (String key : new TreeSet<>(vocabulary.conditions())) {
+        for (String key : new TreeSet<>(keys.conditions())) {
             Setting setting = section.find(key);
-            ThresholdOverride override = setting == null ? null : condition(setting);
+            ThresholdOverride override = setting == null ? null : condition(key, setting);
             if (override != null) {
                 overrides.put(key, override);
             }
@@ -36,9 +36,9 @@ final class ThresholdsReader {
         return overrides;
     }
 
-    private static @Nullable ThresholdOverride condition(Setting setting) {
+    private @Nullable ThresholdOverride condition(String key, Setting setting) {
         if (setting.isMapping()) {
-            return holds(setting.section());
+            return holds(key, setting.section());
         }
         if (setting.characters().equals("off")) {
             return new ThresholdOverride(false, null, null, null, null);
@@ -54,7 +54,8 @@ final class ThresholdsReader {
         return hold == null ? null : new ThresholdOverride(true, hold, null, null, null, null);
     }
 
-    private static ThresholdOverride holds(Section section) {
+    private ThresholdOverride holds(String key, Section section) {
+        Double threshold = keys.readThreshold(key, section);
         Setting pageSetting = section.find("page");
         Duration warning = section.duration("warning", Duration.ZERO);
         Duration page = section.duration("page", Duration.ZERO);
@@ -66,6 +67,6 @@ final class ThresholdsReader {
                     "a pending period at least as long as the warning's",
                     null);
         }
-        return new ThresholdOverride(true, warning, page, clearAfter, null);
+        return new ThresholdOverride(true, warning, page, clearAfter, threshold);
     }
 }

@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.config.ClusterConfig;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One look of a judge at everything: lays each finding on its timeline and says what changed. */
-final class Assessment implements Findings {
+final class Assessment implements SpecFindings {
 
     private final ClusterView view;
     private final Timelines timelines;
@@ -46,7 +46,7 @@ final class Assessment implements Findings {
 
     @Override
     public void reportTrue(
-            Condition condition,
+            ConditionSpec condition,
             @Nullable String subject,
             Instant since,
             Severity atMost,
@@ -55,19 +55,19 @@ final class Assessment implements Findings {
     }
 
     @Override
-    public void reportFalse(Condition condition, @Nullable String subject, Supplier<Map<String, Object>> evidence) {
+    public void reportFalse(ConditionSpec condition, @Nullable String subject, Supplier<Map<String, Object>> evidence) {
         see(condition, subject, timeline -> timeline.seenFalse(now), evidence);
     }
 
     @Override
     public void reportUnsettled(
-            Condition condition, @Nullable String subject, Instant since, Supplier<Map<String, Object>> evidence) {
+            ConditionSpec condition, @Nullable String subject, Instant since, Supplier<Map<String, Object>> evidence) {
         see(condition, subject, timeline -> timeline.seenUnsettled(now, since, doubt), evidence);
     }
 
     @Override
     public void reportUnknown(
-            Condition condition,
+            ConditionSpec condition,
             @Nullable String subject,
             UnknownReason reason,
             Supplier<Map<String, Object>> evidence) {
@@ -78,7 +78,7 @@ final class Assessment implements Findings {
 
     /** What the rules have seen counts only while the agent can see. */
     private void see(
-            Condition condition,
+            ConditionSpec condition,
             @Nullable String subject,
             Predicate<ConditionTimeline> finding,
             Supplier<Map<String, Object>> evidence) {
@@ -108,7 +108,7 @@ final class Assessment implements Findings {
 
     /** @param finding tells it to the timeline, and says whether anything that a verdict says has changed by it */
     private void lay(
-            Condition condition,
+            ConditionSpec condition,
             @Nullable String subject,
             Predicate<ConditionTimeline> finding,
             Supplier<Map<String, Object>> evidence) {

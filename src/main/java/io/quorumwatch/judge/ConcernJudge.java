@@ -7,7 +7,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.Instants;
@@ -148,7 +148,7 @@ public final class ConcernJudge {
     }
 
     private Verdict lastWord(
-            Condition condition, @Nullable String subject, VerdictState previous, Severity severity, Instant now) {
+            ConditionSpec condition, @Nullable String subject, VerdictState previous, Severity severity, Instant now) {
         return new Verdict(
                 plan.watched(),
                 condition.concern(),
@@ -199,7 +199,7 @@ public final class ConcernJudge {
         rules.assess(now, view, new Assessment(view, timelines, doubt, now, out, all));
         timelines.forgetUnnamed();
         for (Verdict left : timelines.leftMeanwhile(now)) {
-            Condition condition = Condition.ofKey(left.condition());
+            ConditionSpec condition = plan.condition(left.condition());
             if (condition != null && plan.judges(condition, null)) {
                 out.add(lastWord(condition, left.subject(), left.state(), left.severity(), now));
             }

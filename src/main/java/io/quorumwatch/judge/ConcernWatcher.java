@@ -138,7 +138,7 @@ public abstract class ConcernWatcher extends VerticleBase {
         });
         for (WatchPlan plan : newPlans) {
             Rules fresh = clusters.containsKey(plan.watched()) ? null : rules.apply(plan);
-            if (fresh != null && plan.conditions().containsKey(fresh.concern())) {
+            if (fresh != null && plan.concerns().contains(fresh.concern())) {
                 ConcernJudge judge = new ConcernJudge(plan, fresh);
                 List<Verdict> standing = stood.get(plan.watched());
                 if (standing != null) {

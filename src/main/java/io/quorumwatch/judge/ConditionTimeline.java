@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class ConditionTimeline {
     /** A committee without a leader for longer than this has other troubles; mosaik needs up to 6 s (facts/mosaik.md 10), etcd less. */
     private static final Duration ELECTIONS_LAST = Duration.ofSeconds(15);
 
-    private final Condition condition;
+    private final ConditionSpec condition;
     private Timing timing;
 
     private VerdictState state = VerdictState.UNKNOWN;
@@ -56,7 +56,7 @@ final class ConditionTimeline {
     private Map<String, Object> said = Map.of();
 
     /** @param began when it was first asked for; until then nobody could know */
-    ConditionTimeline(Condition condition, Timing timing, Instant began) {
+    ConditionTimeline(ConditionSpec condition, Timing timing, Instant began) {
         this.condition = condition;
         this.timing = timing;
         this.since = began;

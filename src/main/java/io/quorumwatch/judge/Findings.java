@@ -3,6 +3,7 @@ package io.quorumwatch.judge;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -66,4 +67,63 @@ public interface Findings {
             @Nullable String subject,
             UnknownReason reason,
             Supplier<Map<String, Object>> evidence);
+
+    /** Reports any condition as true. The default implementations of these overloads accept built-in conditions only. */
+    default void reportTrue(
+            ConditionSpec condition,
+            @Nullable String subject,
+            Instant since,
+            Severity atMost,
+            Supplier<Map<String, Object>> evidence) {
+        if (condition instanceof Condition builtIn) {
+            reportTrue(builtIn, subject, since, atMost, evidence);
+        }
+    }
+
+    /** Reports any condition as true, without a cap on its severity. */
+    default void reportTrue(
+            ConditionSpec condition, @Nullable String subject, Instant since, Supplier<Map<String, Object>> evidence) {
+        reportTrue(condition, subject, since, Severity.CRITICAL, evidence);
+    }
+
+    /** Reports any condition as false. */
+    default void reportFalse(
+            ConditionSpec condition, @Nullable String subject, Supplier<Map<String, Object>> evidence) {
+        if (condition instanceof Condition builtIn) {
+            reportFalse(builtIn, subject, evidence);
+        }
+    }
+
+    /** Keeps any condition firing if it already is. */
+    default void reportUnsettled(
+            ConditionSpec condition, @Nullable String subject, Instant since, Supplier<Map<String, Object>> evidence) {
+        if (condition instanceof Condition builtIn) {
+            reportUnsettled(builtIn, subject, since, evidence);
+        }
+    }
+
+    /** Reports any condition as unknown. */
+    default void reportUnknown(
+            ConditionSpec condition,
+            @Nullable String subject,
+            UnknownReason reason,
+            Supplier<Map<String, Object>> evidence) {
+        if (condition instanceof Condition builtIn) {
+            reportUnknown(builtIn, subject, reason, evidence);
+        }
+    }
+
+    /** Reports any condition as true from now, or as false. */
+    default void reportSeen(
+            boolean isTrue,
+            ConditionSpec condition,
+            @Nullable String subject,
+            Instant now,
+            Supplier<Map<String, Object>> evidence) {
+        if (isTrue) {
+            reportTrue(condition, subject, now, evidence);
+        } else {
+            reportFalse(condition, subject, evidence);
+        }
+    }
 }

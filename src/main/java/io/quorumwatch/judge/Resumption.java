@@ -3,7 +3,7 @@ package io.quorumwatch.judge;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -47,7 +47,7 @@ final class Resumption {
     }
 
     /** The subject is named for the first time. */
-    void takeUp(Condition condition, @Nullable String subject, ConditionTimeline timeline, Instant now) {
+    void takeUp(ConditionSpec condition, @Nullable String subject, ConditionTimeline timeline, Instant now) {
         if (standing.isEmpty()) {
             return;
         }

@@ -2,12 +2,11 @@ package io.quorumwatch.judge;
 
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +22,7 @@ final class Timelines {
         /**
          * @param subject null for the cluster as a whole
          */
-        void visit(Condition condition, @Nullable String subject, ConditionTimeline timeline);
+        void visit(ConditionSpec condition, @Nullable String subject, ConditionTimeline timeline);
     }
 
     /** Chooses among the timelines. */
@@ -33,10 +32,10 @@ final class Timelines {
         /**
          * @param subject null for the cluster as a whole
          */
-        boolean test(Condition condition, @Nullable String subject, ConditionTimeline timeline);
+        boolean test(ConditionSpec condition, @Nullable String subject, ConditionTimeline timeline);
     }
 
-    private final Map<Condition, Map<String, ConditionTimeline>> bySubject = new EnumMap<>(Condition.class);
+    private final Map<ConditionSpec, Map<String, ConditionTimeline>> bySubject = new TreeMap<>(ConditionSpec.ORDER);
     private int assessment;
 
     /** What stood when the agent before this one stopped; each is taken up when its subject is named first. */
@@ -58,7 +57,7 @@ final class Timelines {
     }
 
     /** The timeline of the subject, which the present assessment names by this; one that nobody asked for before begins now. */
-    ConditionTimeline named(Condition condition, @Nullable String subject, Timing timing, Instant now) {
+    ConditionTimeline named(ConditionSpec condition, @Nullable String subject, Timing timing, Instant now) {
         Map<String, ConditionTimeline> subjects = bySubject.computeIfAbsent(condition, key -> new TreeMap<>());
         String name = subject == null ? "" : subject;
         ConditionTimeline timeline = subjects.get(name);

@@ -70,7 +70,7 @@ public final class Replay {
         readsLogs = sight.logs();
         List<WatchPlan> plans = new ArrayList<>();
         for (ClusterConfig cluster : clusters) {
-            Profile profile = profiles.profile(cluster.profile());
+            Profile profile = profiles.profile(cluster);
             WatchPlan plan = WatchPlan.of(cluster, profile.voters(), profile.thresholds());
             plans.add(plan);
             Predicate<String> anothersInstance = OwnInstance.ofOthers(cluster, () -> clusters);

@@ -1,5 +1,8 @@
 # etcd, whose own metrics say directly what the judges ask.
 
+extends: raft
+capabilities: [membership-list]
+
 roles: {all: [member, learner], default: member, voters: [member], in-group: [member, learner]}
 poll-every: 1s
 
@@ -85,20 +88,6 @@ restart:
   counters: [process_cpu_seconds_total, etcd_server_leader_changes_seen_total, etcd_server_proposals_failed_total]
 
 conditions:
-  # etcd has no gossip, no tickets, no universe, and baselines of its own.
-  clients-missing: off
-  server-registry-incomplete: off
-  catalog-shift: off
-  discovery-slow: off
-  attestation-expiring: off
-  attestation-refused: off
-  resources-outside-baseline: off
-  traffic-outside-baseline: off
-  universe-incident: off
-  escalation: off
-  round-stall: off
-  round-slow: off
-  participants-zero: off
   commit-frozen: {warning: 30s}
   # Its log is on disk, and outlasts a restart of all members.
   history-lost: on

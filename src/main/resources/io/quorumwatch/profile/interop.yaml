@@ -3,6 +3,9 @@
 #
 # Not known from such a node: which blocks are safe for their own chain alone, and whether a cycle of messages within one second is legal.
 
+extends: base
+terminology: {cluster: dependency set, member: node, index: block number}
+
 pages: {format: answers, path: /, patience: 3s}
 poll-every: 2s
 
@@ -45,33 +48,3 @@ conditions:
   chain-stalled: on
   # One that answers with nothing but errors.
   member-unready: on
-  leader-absent: off
-  leader-multiple: off
-  leader-churn: off
-  election-fruitless: off
-  bond-missing: off
-  partition: off
-  bond-flapping: off
-  quorum-lost: off
-  quorum-margin: off
-  history-rewritten: off
-  history-diverging: off
-  member-lagging: off
-  catch-up-stuck: off
-  commit-frozen: off
-  member-hung: off
-  # A node does not say since when it runs.
-  crash-loop: off
-  round-stall: off
-  round-slow: off
-  participants-zero: off
-  clients-missing: off
-  server-registry-incomplete: off
-  catalog-shift: off
-  discovery-slow: off
-  attestation-expiring: off
-  attestation-refused: off
-  resources-outside-baseline: off
-  traffic-outside-baseline: off
-  universe-incident: off
-  escalation: off

@@ -3,6 +3,9 @@
 # Two vocabularies. The operators' documents promise names with the label `instance`; the library itself exports others, with the
 # labels `network` and `group`. The documented name stands first: where it is there, it says directly what else has to be concluded.
 
+extends: raft
+terminology: {cluster: committee, link: bond, index: committed index}
+
 roles: {all: [committee, observer], default: committee, voters: [committee], in-group: [committee]}
 poll-every: 1s
 
@@ -98,18 +101,12 @@ restart:
     - mosaik_groups_raft_elections
 
 conditions:
-  round-stall: off
-  round-slow: off
-  participants-zero: off
-  # Registries, tickets' expiry, the documented baselines and what must be handed on are zipnet's.
-  clients-missing: off
-  server-registry-incomplete: off
-  attestation-expiring: off
-  resources-outside-baseline: off
-  traffic-outside-baseline: off
-  escalation: off
   # Without a round period nothing says how soon work is due.
   commit-frozen: {warning: 30s}
+  catalog-shift: on
+  discovery-slow: on
+  attestation-refused: on
+  universe-incident: on
 
 # The library's own lines (facts/mosaik.md 4.2). At the usual level only joining, state sync, rivals, missed heartbeats, refusals and lost
 # gossip are written; elections, bonds and tickets need mosaik=debug.

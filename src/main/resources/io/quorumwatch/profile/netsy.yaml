@@ -3,6 +3,9 @@
 #
 # Series of a role are there only while the role is, and some gauges are written only with a write: facts/netsy-zksync.md B.3.
 
+extends: raft
+terminology: {member: node, leader: Primary, follower: Replica, link: replication stream, index: committed revision}
+
 roles: {all: [node], default: node, voters: [node], in-group: [node]}
 poll-every: 1s
 
@@ -89,19 +92,6 @@ conditions:
   # Heartbeats are not counted, and nothing tells how much is to be written.
   member-hung: off
   commit-frozen: off
-  # There are no rounds, no gossip, no tickets, no universe, and no baselines.
-  round-stall: off
-  round-slow: off
-  participants-zero: off
-  clients-missing: off
-  catalog-shift: off
-  discovery-slow: off
-  attestation-expiring: off
-  attestation-refused: off
-  resources-outside-baseline: off
-  traffic-outside-baseline: off
-  universe-incident: off
-  escalation: off
 
 limits:
   # The Elector tries twice a second.

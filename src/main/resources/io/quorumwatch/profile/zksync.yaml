@@ -1,6 +1,9 @@
 # Nodes of a zksync chain: the main node, which makes the blocks, and external nodes, which follow it. Each is asked for its health check,
 # on a port of its own (3081 by default), and for nothing else.
 
+extends: base
+terminology: {member: node, leader: main node, follower: external node, index: block number}
+
 # The node asks its own components for each answer, the main node among them, and gives a stuck one up after 3 s.
 pages: {format: health, path: /health, patience: 5s}
 poll-every: 10s
@@ -27,34 +30,3 @@ conditions:
   component-affected: on
   data-diverged: on
   sync-behind: on
-  # There is one main node, and no log that others vote on.
-  leader-absent: off
-  leader-multiple: off
-  leader-churn: off
-  election-fruitless: off
-  bond-missing: off
-  partition: off
-  bond-flapping: off
-  quorum-lost: off
-  quorum-margin: off
-  history-rewritten: off
-  history-diverging: off
-  member-lagging: off
-  catch-up-stuck: off
-  commit-frozen: off
-  member-hung: off
-  # A node does not say since when it runs.
-  crash-loop: off
-  round-stall: off
-  round-slow: off
-  participants-zero: off
-  clients-missing: off
-  server-registry-incomplete: off
-  catalog-shift: off
-  discovery-slow: off
-  attestation-expiring: off
-  attestation-refused: off
-  resources-outside-baseline: off
-  traffic-outside-baseline: off
-  universe-incident: off
-  escalation: off

@@ -82,7 +82,7 @@ public final class DiscoveredMembers {
     }
 
     private MemberTerms terms(ClusterConfig cluster) {
-        return MemberTerms.of(profiles.profile(cluster.profile()).terms());
+        return MemberTerms.of(profiles.profile(cluster).terms());
     }
 
     private static int configured(AgentConfig config, String cluster) {

@@ -2,6 +2,7 @@ package io.quorumwatch.judge.discovery;
 
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernWatcher;
+import io.quorumwatch.judge.ProfileRules;
 import io.quorumwatch.time.AgentClock;
 import java.util.List;
 
@@ -9,6 +10,6 @@ import java.util.List;
 public final class DiscoveryWatcher extends ConcernWatcher {
 
     public DiscoveryWatcher(AgentClock clock, List<WatchPlan> plans) {
-        super(clock, plans, DiscoveryRules::new);
+        super(clock, plans, ProfileRules.with(DiscoveryRules::new));
     }
 }

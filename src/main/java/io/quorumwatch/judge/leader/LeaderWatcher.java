@@ -2,6 +2,7 @@ package io.quorumwatch.judge.leader;
 
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernWatcher;
+import io.quorumwatch.judge.ProfileRules;
 import io.quorumwatch.time.AgentClock;
 import java.util.List;
 
@@ -9,6 +10,6 @@ import java.util.List;
 public final class LeaderWatcher extends ConcernWatcher {
 
     public LeaderWatcher(AgentClock clock, List<WatchPlan> plans) {
-        super(clock, plans, LeaderRules::new);
+        super(clock, plans, ProfileRules.with(LeaderRules::new));
     }
 }

@@ -1,6 +1,7 @@
 package io.quorumwatch.judge.panel;
 
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ProfileRules;
 import io.quorumwatch.judge.Rules;
 import io.quorumwatch.judge.attestation.AttestationRules;
 import io.quorumwatch.judge.bond.BondRules;
@@ -35,8 +36,8 @@ public final class Concerns {
     /** Fresh rules of every concern of which the plan judges any condition. */
     public static List<Rules> of(WatchPlan plan) {
         return ALL.stream()
-                .map(rules -> rules.apply(plan))
-                .filter(rules -> plan.conditions().containsKey(rules.concern()))
+                .map(rules -> ProfileRules.with(rules).apply(plan))
+                .filter(rules -> plan.concerns().contains(rules.concern()))
                 .toList();
     }
 }

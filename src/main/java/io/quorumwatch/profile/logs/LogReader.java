@@ -121,7 +121,8 @@ public final class LogReader implements EventReader {
         Instant at = written == null || written.isAfter(readAt)
                 ? readAt
                 : clocks.computeIfAbsent(member, name -> new WriterClock()).ours(written, readAt);
-        return new LogEvent(watched, member, config.role(), at, readAt, rule.kind(), fields, parsed.whole());
+        return new LogEvent(
+                watched, member, config.role(), at, readAt, rule.kind(), fields, parsed.whole(), rule.name());
     }
 
     private Map<String, String> fields(LogLine line) {

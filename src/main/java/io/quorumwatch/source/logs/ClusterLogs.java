@@ -94,7 +94,7 @@ final class ClusterLogs extends VerticleBase {
     /** Another configuration of the same cluster: logs that are the same go on undisturbed. May be called from any thread. */
     Future<Void> change(ClusterConfig changed) {
         return OnContext.run(context, () -> {
-            if (changed.profile().equals(cluster.profile())) {
+            if (changed.hasSameProfile(cluster)) {
                 reader().change(changed);
             } else {
                 reader = readers.apply(changed);
