@@ -1,8 +1,11 @@
 package io.quorumwatch.bus;
 
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The vocabulary in which every profile speaks of log lines, whatever the watched system writes. The profile's {@code logs} section
@@ -130,12 +133,22 @@ public enum EventKind implements Word {
     /** Not a line: from here on the member's log is read. */
     LOG_FOLLOWED,
     /** Not a line: the member's log cannot be read any more, for {@code reason}. */
-    LOG_LOST;
+    LOG_LOST,
+    /** An event that a profile defines; {@link LogEvent#name()} identifies it. */
+    CUSTOM;
 
     private static final Set<EventKind> OF_A_MEMBER =
             EnumSet.of(ELECTION_WON, FOLLOWING, COMMIT_ADVANCED, PARTIAL_SUBMITTED, ROUND_FINALIZED);
 
+    private static final Map<String, EventKind> BY_NAME =
+            Arrays.stream(values()).collect(Collectors.toMap(EventKind::word, each -> each));
+
     private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    /** The built-in kind with this name, or {@link #CUSTOM}. */
+    public static EventKind named(String name) {
+        return BY_NAME.getOrDefault(name, CUSTOM);
+    }
 
     @Override
     public String word() {

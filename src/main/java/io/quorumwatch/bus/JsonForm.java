@@ -115,6 +115,9 @@ public final class JsonForm {
         json.put("extra", reading.extra());
         json.put("restarted", reading.restarted());
         json.put("signals", signals);
+        if (!reading.signals().named().isEmpty()) {
+            put(json, "named_signals", plain(reading.signals().named()));
+        }
         json.put("links", new TreeMap<>(reading.links()));
         put(json, "identity", reading.identity());
         put(json, "group", reading.group());
@@ -152,7 +155,7 @@ public final class JsonForm {
         json.put("watched", event.watched());
         json.put("member", event.member());
         json.put("role", event.role());
-        json.put("event", event.kind().word());
+        json.put("event", event.name());
         json.put("fields", new TreeMap<>(event.fields()));
         json.put("line", event.line());
         return json;

@@ -39,11 +39,11 @@ final class JsonReader {
     private static MemberReading reading(JsonFields json) {
         Signals.Builder signals = new Signals.Builder();
         json.object("signals").forEach((word, value) -> {
-            Signal signal = known(word);
-            if (signal != null) {
-                signals.set(signal, number(word, value));
+            if (Signal.named(word) != null) {
+                signals.set(word, number(word, value));
             }
         });
+        json.object("named_signals").forEach((name, value) -> signals.set(name, number(name, value)));
         Map<String, Boolean> links = new TreeMap<>();
         json.object("links").forEach((peer, up) -> links.put(peer, Boolean.TRUE.equals(up)));
         return new MemberReading(
@@ -74,9 +74,10 @@ final class JsonReader {
                 json.text("role"),
                 json.time("at"),
                 json.time("read_at"),
-                json.word(EventKind.class, "event"),
+                EventKind.named(json.text("event")),
                 fields,
-                json.text("line"));
+                json.text("line"),
+                json.text("event"));
     }
 
     private static Verdict verdict(JsonFields json) {
@@ -126,16 +127,6 @@ final class JsonReader {
                 json.time("pages_after"),
                 json.text("reason"),
                 json.whole("lost_ms"));
-    }
-
-    /** A newer agent may know more signals than this one. */
-    private static @Nullable Signal known(String word) {
-        for (Signal signal : Signal.values()) {
-            if (signal.word().equals(word)) {
-                return signal;
-            }
-        }
-        return null;
     }
 
     private static double number(String word, @Nullable Object value) {

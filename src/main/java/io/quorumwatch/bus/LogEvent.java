@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param fields what it says, by the profile's names: {@code peer}, {@code group}, {@code round}, {@code participants}, {@code servers},
  *     {@code reason} and others; at most {@link #MOST_FIELDS}, each as long as {@code line} at most
  * @param line the line itself, at most {@link #LONGEST_LINE} characters, without colour; evidence for a person, never to be parsed
+ * @param name the name of the event in the profile; the wire name of {@code kind} unless that is {@link EventKind#CUSTOM}
  */
 public record LogEvent(
         String watched,
@@ -28,7 +29,8 @@ public record LogEvent(
         Instant readAt,
         EventKind kind,
         Map<String, String> fields,
-        String line)
+        String line,
+        String name)
         implements BusMessage {
 
     public static final int LONGEST_LINE = 512;
@@ -36,9 +38,22 @@ public record LogEvent(
 
     public LogEvent {
         SortedMap<String, String> bounded = new TreeMap<>();
-        fields.forEach((name, value) -> bounded.put(name, bounded(value)));
+        fields.forEach((key, value) -> bounded.put(key, bounded(value)));
         fields = Collections.unmodifiableSortedMap(bounded);
         line = bounded(line);
+    }
+
+    /** An event of a built-in kind. */
+    public LogEvent(
+            String watched,
+            String member,
+            String role,
+            Instant at,
+            Instant readAt,
+            EventKind kind,
+            Map<String, String> fields,
+            String line) {
+        this(watched, member, role, at, readAt, kind, fields, line, kind.word());
     }
 
     /** Short enough, and text that UTF-8 can write: halves of surrogate pairs, which JSON can bring in, become U+FFFD. */

@@ -1,6 +1,10 @@
 package io.quorumwatch.bus;
 
+import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The vocabulary in which every profile speaks of a member, whatever the watched system calls it. Each signal is one number per
@@ -121,7 +125,15 @@ public enum Signal implements Word {
     /** Estimate of how many more client connections the member accepts. */
     CONNECTION_HEADROOM;
 
+    private static final Map<String, Signal> BY_NAME =
+            Arrays.stream(values()).collect(Collectors.toMap(Signal::word, each -> each));
+
     private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
+    /** The built-in signal with this name, or null. */
+    public static @Nullable Signal named(String name) {
+        return BY_NAME.get(name);
+    }
 
     /** The signal's name in JSON and labels, in kebab-case. */
     @Override

@@ -3,6 +3,7 @@ package io.quorumwatch.bus;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -17,9 +18,36 @@ public final class Signals {
     public static final Signals NONE = new Builder().build();
 
     private final double[] values;
+    private final Map<String, Double> named;
 
-    private Signals(double[] values) {
+    private Signals(double[] values, Map<String, Double> named) {
         this.values = values;
+        this.named = named;
+    }
+
+    /** The value of a built-in or profile-defined signal; {@code NaN} if it is missing. */
+    public double get(String name) {
+        return lookUp(name, values, named);
+    }
+
+    /** Whether a built-in or profile-defined signal is present. */
+    public boolean has(String name) {
+        return !Double.isNaN(get(name));
+    }
+
+    /** Whether a built-in or profile-defined signal is present and not 0. */
+    public boolean isTrue(String name) {
+        return has(name) && get(name) != 0;
+    }
+
+    /** The present profile-defined signals. */
+    public Map<String, Double> named() {
+        return named;
+    }
+
+    private static double lookUp(String name, double[] values, Map<String, Double> named) {
+        Signal builtIn = Signal.named(name);
+        return builtIn != null ? values[builtIn.ordinal()] : named.getOrDefault(name, Double.NaN);
     }
 
     /** The signal's number, or {@code NaN} when the page does not say it. */
@@ -58,6 +86,7 @@ public final class Signals {
     public Builder toBuilder() {
         Builder builder = new Builder();
         System.arraycopy(values, 0, builder.values, 0, values.length);
+        builder.named.putAll(named);
         return builder;
     }
 
@@ -72,23 +101,24 @@ public final class Signals {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Signals signals && Arrays.equals(values, signals.values);
+        return other instanceof Signals signals && Arrays.equals(values, signals.values) && named.equals(signals.named);
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(values);
+        return 31 * Arrays.hashCode(values) + named.hashCode();
     }
 
     @Override
     public String toString() {
-        return asMap().toString();
+        return named.isEmpty() ? asMap().toString() : asMap() + " " + named;
     }
 
     /** Collects signals; not for use by several threads. */
     public static final class Builder {
 
         private final double[] values = new double[ALL.length];
+        private final Map<String, Double> named = new HashMap<>();
 
         public Builder() {
             Arrays.fill(values, Double.NaN);
@@ -97,6 +127,23 @@ public final class Signals {
         /** Sets the signal, also to {@code NaN}, which takes it away. */
         public void set(Signal signal, double value) {
             values[signal.ordinal()] = value;
+        }
+
+        /** Sets a built-in or profile-defined signal; {@code NaN} removes it. */
+        public void set(String name, double value) {
+            Signal builtIn = Signal.named(name);
+            if (builtIn != null) {
+                set(builtIn, value);
+            } else if (Double.isNaN(value)) {
+                named.remove(name);
+            } else {
+                named.put(name, value);
+            }
+        }
+
+        /** The value set so far for a built-in or profile-defined signal, or {@code NaN}. */
+        public double get(String name) {
+            return lookUp(name, values, named);
         }
 
         /** Adds to the signal; a missing one counts as 0. */
@@ -111,7 +158,7 @@ public final class Signals {
         }
 
         public Signals build() {
-            return new Signals(values.clone());
+            return new Signals(values.clone(), Map.copyOf(named));
         }
     }
 }

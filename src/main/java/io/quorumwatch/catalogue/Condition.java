@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The holds are the defaults of the design's table of conditions; their reasons are in facts/mosaik.md 5.3 and facts/field.md
  * 5.1. The {@code runbook} names the section of the operators' documents that tells what to do.
  */
-public enum Condition {
+public enum Condition implements ConditionSpec {
     LEADER_ABSENT(
             Concern.LEADER,
             seconds(8),
@@ -365,16 +365,19 @@ public enum Condition {
     }
 
     /** The condition's name everywhere. */
+    @Override
     public String key() {
         return key;
     }
 
     /** Whether it is the one that the verdict is about. */
+    @Override
     public boolean isOf(Verdict verdict) {
         return key.equals(verdict.condition());
     }
 
     /** Whether it is about the agent itself and not about any cluster. */
+    @Override
     public boolean aboutTheAgent() {
         return switch (this) {
             case WATCHER_PAUSED, JOURNAL_UNWRITABLE, NOTIFIER_FAILING, CONFIG_RELOAD_FAILED -> true;
@@ -426,41 +429,79 @@ public enum Condition {
      * Whether it grows quieter while it is true: a ticket that was renewed is not to be hurried about any more, although it ends within
      * the week. Of all others a little relief is no reason to be quieter.
      */
+    @Override
     public boolean growsQuieter() {
         return this == ATTESTATION_EXPIRING || this == CERTIFICATE_EXPIRING;
     }
 
     /** Which judge judges it. */
+    @Override
     public Concern concern() {
         return concern;
     }
 
     /** How loud it can become: {@code warning} for a condition that never pages. */
+    @Override
     public Severity loudest() {
         return loudest;
     }
 
     /** Who is to be told. */
+    @Override
     public Audience audience() {
         return audience;
     }
 
     /** What is wrong, in a few words. */
     public String summary() {
+        return ConditionText.withDefaults(summary);
+    }
+
+    String summaryTemplate() {
         return summary;
     }
 
+    /** The effect on availability unless the profile declares another. */
+    Availability availability() {
+        return switch (this) {
+            case LEADER_ABSENT,
+                    LEADER_MULTIPLE,
+                    QUORUM_LOST,
+                    HISTORY_REWRITTEN,
+                    HISTORY_DIVERGING,
+                    COMMIT_FROZEN,
+                    DATABASE_FULL,
+                    ROUND_STALL,
+                    DATA_DIVERGED,
+                    MESSAGE_INVALID,
+                    CROSS_SAFETY_VIOLATED,
+                    MESSAGE_UNDECLARED,
+                    FINALITY_VIOLATED,
+                    HISTORY_LOST,
+                    CORRUPTION_ALARM,
+                    REVISION_DIVERGED,
+                    NO_SERVING_MEMBER,
+                    MEMBER_UNREADY,
+                    CHAIN_STALLED,
+                    WATCHER_BLIND -> Availability.NOT_READY;
+            default -> Availability.AFFECTED;
+        };
+    }
+
     /** The runbook's section that tells what to do. */
+    @Override
     public String runbook() {
         return runbook;
     }
 
     /** The default hold before it warns; null when it does not warn. */
+    @Override
     public @Nullable Hold warning() {
         return warning;
     }
 
     /** The default hold before it becomes as loud as it can; null when it never pages. */
+    @Override
     public @Nullable Hold page() {
         return page;
     }

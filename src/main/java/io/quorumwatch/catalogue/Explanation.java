@@ -1,10 +1,7 @@
 package io.quorumwatch.catalogue;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What is true when a condition is, in full sentences for people who read them in an alert or in the runbook. Limits stand in the text by
@@ -12,29 +9,21 @@ import java.util.regex.Pattern;
  */
 public final class Explanation {
 
-    private static final Pattern LIMIT = Pattern.compile("\\{([a-z-]+)}");
-
     private Explanation() {}
 
-    /** The sentences, with the limits' defaults in them. */
+    /** The description with default limits and terms. {@link WatchPlan#text()} renders it for a configured cluster. */
     public static String of(Condition condition) {
-        return LIMIT.matcher(text(condition))
-                .replaceAll(
-                        found -> Matcher.quoteReplacement(limit(found.group(1)).words()));
+        return ConditionText.withDefaults(template(condition));
     }
 
-    /** The limits that it depends on, in the order in which the sentences name them. */
+    /** The limits that the description quotes, in order. */
     public static List<Limit> limits(Condition condition) {
-        List<Limit> limits = new ArrayList<>();
-        LIMIT.matcher(text(condition)).results().forEach(found -> limits.add(limit(found.group(1))));
-        return limits;
+        return ConditionText.placeholders(template(condition)).stream()
+                .flatMap(name -> Stream.ofNullable(Limit.ofKey(name)))
+                .toList();
     }
 
-    private static Limit limit(String key) {
-        return Objects.requireNonNull(Limit.ofKey(key), key);
-    }
-
-    private static String text(Condition condition) {
+    static String template(Condition condition) {
         return switch (condition) {
             case LEADER_ABSENT ->
                 "A majority of the committee is seen, none of it leads, and nothing else proves a leader: neither "

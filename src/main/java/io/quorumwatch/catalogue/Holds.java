@@ -20,7 +20,7 @@ record Holds(
         @Nullable Duration clear) {
 
     /** Those of the catalogue, for such a cluster. */
-    static Holds of(Condition condition, ClusterTerms terms) {
+    static Holds of(ConditionSpec condition, ClusterTerms terms) {
         Hold warning = condition.warning();
         Hold page = condition.page();
         return new Holds(warning == null ? null : warning.in(terms), page == null ? null : page.in(terms), null);
@@ -38,7 +38,7 @@ record Holds(
     }
 
     /** What they come to. A condition that never pages by itself does so once somebody has said after which hold. */
-    Timing timing(Condition condition) {
+    Timing timing(ConditionSpec condition) {
         boolean pages = page != null && !condition.loudest().pages();
         Severity loudest = pages ? Severity.PAGE : condition.loudest();
         Duration first = new Timing(warning, page, loudest, Timing.LEAST_CALM).first();

@@ -137,12 +137,16 @@ public enum Limit {
         return beyondCommittee ? terms.committeeSize() + byDefault : byDefault;
     }
 
-    /** The default as a person says it: {@code 0.5}, {@code 33 %}, {@code committee size + 1}. */
+    /** The default as a person says it: {@code 0.5}, {@code 95 %}, {@code cluster size + 1}. */
     public String words() {
-        if (range.equals(NumberRange.SHARE)) {
-            return Math.round(100 * byDefault) + " %";
-        }
-        String number = BigDecimal.valueOf(byDefault).stripTrailingZeros().toPlainString();
-        return beyondCommittee ? "committee size + " + number : number;
+        return beyondCommittee ? "cluster size + " + format(byDefault) : format(byDefault);
+    }
+
+    String format(double value) {
+        return range.equals(NumberRange.SHARE) ? plain(Math.rint(1000 * value) / 10) + " %" : plain(value);
+    }
+
+    static String plain(double value) {
+        return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 }

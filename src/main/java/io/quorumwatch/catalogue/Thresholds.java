@@ -2,98 +2,84 @@ package io.quorumwatch.catalogue;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ThresholdOverride;
-import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The catalogue's numbers for one cluster, after the profile's and the operator's overrides. Immutable.
+ * The timings and limits of one cluster: the defaults, overridden by the profile and then by the configuration. Immutable.
  *
- * @param timings the holds of each condition that is not switched off
- * @param limits every limit
+ * @param timings the timing of each enabled condition, by key
  */
-record Thresholds(Map<Condition, Timing> timings, Map<Limit, Double> limits) {
+record Thresholds(
+        Catalogue catalogue,
+        Map<String, Timing> timings,
+        Map<Limit, Double> limits,
+        Map<String, Double> declaredLimits) {
 
-    /**
-     * The numbers for a cluster.
-     *
-     * @param cluster what the operator wrote
-     * @param profile what the profile overrides of the catalogue, by condition or limit key
-     */
-    static Thresholds of(ClusterConfig cluster, ClusterTerms terms, Map<String, ThresholdOverride> profile) {
-        Map<Condition, Timing> timings = new EnumMap<>(Condition.class);
-        for (Condition condition : Condition.values()) {
-            Timing timing = timing(
-                    condition,
-                    terms,
-                    profile.get(condition.key()),
-                    cluster.thresholds().get(condition.key()));
-            if (timing != null) {
-                timings.put(condition, timing);
+    static Thresholds of(ClusterConfig cluster, ClusterTerms terms, Catalogue catalogue) {
+        Map<String, ThresholdOverride> profile = catalogue.thresholds();
+        Map<String, ThresholdOverride> configured = cluster.thresholds();
+        Map<String, Timing> timings = new HashMap<>();
+        for (ConditionSpec condition : catalogue.conditions()) {
+            ThresholdOverride override = configured.get(condition.key());
+            if (override != null ? override.enabled() : catalogue.enables(condition)) {
+                timings.put(condition.key(), timing(condition, terms, profile.get(condition.key()), override));
             }
         }
         Map<Limit, Double> limits = new EnumMap<>(Limit.class);
         for (Limit limit : Limit.values()) {
             limits.put(
                     limit,
-                    number(
-                            cluster.thresholds().get(limit.key()),
-                            number(profile.get(limit.key()), limit.byDefault(terms))));
+                    number(configured.get(limit.key()), number(profile.get(limit.key()), limit.byDefault(terms))));
         }
-        return new Thresholds(timings, limits);
+        Map<String, Double> declared = new HashMap<>();
+        for (String key : catalogue.declaredLimits()) {
+            declared.put(key, number(configured.get(key), number(profile.get(key), 0)));
+        }
+        return new Thresholds(catalogue, timings, limits, Map.copyOf(declared));
     }
 
-    /** The conditions that are not switched off. */
-    Set<Condition> conditions() {
-        return timings.keySet();
+    /** The enabled conditions. */
+    List<ConditionSpec> conditions() {
+        return catalogue.conditions().stream()
+                .filter(condition -> timings.containsKey(condition.key()))
+                .toList();
     }
 
-    /** The condition's holds, or null when it is switched off. */
+    /** The condition's timing, or null if it is disabled. */
     @Nullable
-    Timing timing(Condition condition) {
-        return timings.get(condition);
+    Timing timing(ConditionSpec condition) {
+        return timings.get(condition.key());
+    }
+
+    private static Timing timing(
+            ConditionSpec condition,
+            ClusterTerms terms,
+            @Nullable ThresholdOverride profile,
+            @Nullable ThresholdOverride configured) {
+        Holds holds = Holds.of(condition, terms);
+        holds = profile == null ? holds : holds.with(profile);
+        holds = configured == null ? holds : holds.with(configured);
+        Timing timing = holds.timing(condition);
+        // Configured periods apply as written, and commit-frozen already compares two scrapes.
+        boolean exact = configured != null || condition == Condition.COMMIT_FROZEN;
+        return exact ? timing : timing.confirmedBy(terms.pollEvery());
     }
 
     double limit(Limit limit) {
         return Objects.requireNonNull(limits.get(limit));
     }
 
-    private static double number(@Nullable ThresholdOverride override, double otherwise) {
+    double limit(String key) {
+        Limit builtIn = Limit.ofKey(key);
+        return builtIn != null ? limit(builtIn) : Objects.requireNonNull(declaredLimits.get(key), key);
+    }
+
+    static double number(@Nullable ThresholdOverride override, double otherwise) {
         return override == null || override.limit() == null ? otherwise : override.limit();
-    }
-
-    private static @Nullable Timing timing(
-            Condition condition,
-            ClusterTerms terms,
-            @Nullable ThresholdOverride profile,
-            @Nullable ThresholdOverride operator) {
-        if (!condition.isOn(operator != null ? operator : profile)) {
-            return null;
-        }
-        Holds holds = Holds.of(condition, terms);
-        for (ThresholdOverride override : overrides(profile, operator)) {
-            holds = holds.with(override);
-        }
-        Timing timing = holds.timing(condition);
-        // What the operator has written counts as it is written, and two looks alone show that nothing was committed
-        // between them.
-        boolean counts = operator != null || condition == Condition.COMMIT_FROZEN;
-        return counts ? timing : timing.confirmedBy(terms.pollEvery());
-    }
-
-    private static List<ThresholdOverride> overrides(
-            @Nullable ThresholdOverride profile, @Nullable ThresholdOverride operator) {
-        List<ThresholdOverride> overrides = new ArrayList<>(2);
-        if (profile != null) {
-            overrides.add(profile);
-        }
-        if (operator != null) {
-            overrides.add(operator);
-        }
-        return overrides;
     }
 }

@@ -11,11 +11,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +52,10 @@ public final class WatchPlan {
     private final double broadcastBytes;
     private final ClusterConfig cluster;
     private final Thresholds thresholds;
-    private final Set<Condition> judged;
+    private final Set<ConditionSpec> judged;
     private final Duration staleAfter;
 
-    private WatchPlan(ClusterConfig cluster, Set<String> committee, Thresholds thresholds, Set<Condition> judged) {
+    private WatchPlan(ClusterConfig cluster, Set<String> committee, Thresholds thresholds, Set<ConditionSpec> judged) {
         this.watched = cluster.name();
         this.terms = terms(cluster, committee.size());
         this.members = cluster.members();
@@ -63,7 +66,7 @@ public final class WatchPlan {
         this.broadcastBytes = numberOrUnknown(cluster, "broadcast-bytes");
         this.cluster = cluster;
         this.thresholds = thresholds;
-        this.judged = judged;
+        this.judged = Collections.unmodifiableSet(judged);
         this.staleAfter = staleAfter(terms.pollEvery());
     }
 
@@ -96,10 +99,10 @@ public final class WatchPlan {
                 committee.add(member.name());
             }
         }
-        Thresholds thresholds = Thresholds.of(cluster, terms(cluster, committee.size()), profile);
+        Thresholds thresholds = Thresholds.of(cluster, terms(cluster, committee.size()), Catalogue.of(profile));
         boolean agent = cluster.name().equals(ClusterConfig.AGENT);
-        Set<Condition> judged = EnumSet.noneOf(Condition.class);
-        for (Condition condition : thresholds.conditions()) {
+        Set<ConditionSpec> judged = new LinkedHashSet<>();
+        for (ConditionSpec condition : thresholds.conditions()) {
             boolean expected = condition != Condition.CLIENTS_MISSING || expectsClients(cluster);
             if (expected && condition.aboutTheAgent() == agent && condition != Condition.UNIVERSE_INCIDENT) {
                 judged.add(condition);
@@ -133,7 +136,7 @@ public final class WatchPlan {
     public boolean canGoOnBy(WatchPlan other) {
         ClusterConfig next = other.cluster;
         return watched.equals(other.watched)
-                && cluster.profile().equals(next.profile())
+                && cluster.hasSameProfile(next)
                 && cluster.pollEvery().equals(next.pollEvery())
                 && cluster.parameters().equals(next.parameters())
                 && judged.equals(other.judged)
@@ -157,6 +160,11 @@ public final class WatchPlan {
 
     /** Whether the condition is judged of this subject: a member, a link {@code a->b} of two, or with null the cluster as a whole. */
     public boolean judges(Condition condition, @Nullable String subject) {
+        return judges((ConditionSpec) condition, subject);
+    }
+
+    /** Whether any condition is evaluated for this subject. */
+    public boolean judges(ConditionSpec condition, @Nullable String subject) {
         return judged.contains(condition) && (subject == null || knows(subject));
     }
 
@@ -263,7 +271,7 @@ public final class WatchPlan {
             String universe = plan.universe();
             if (universe != null && sizes.getOrDefault(universe, 0) > 1) {
                 sharing.add(new WatchPlan(
-                        plan.cluster, plan.committee, plan.thresholds, EnumSet.of(Condition.UNIVERSE_INCIDENT)));
+                        plan.cluster, plan.committee, plan.thresholds, Set.of(Condition.UNIVERSE_INCIDENT)));
             }
         }
         return sharing;
@@ -271,18 +279,67 @@ public final class WatchPlan {
 
     /** The condition's holds, or null when it is not judged for this cluster. */
     public @Nullable Timing timing(Condition condition) {
+        return timing((ConditionSpec) condition);
+    }
+
+    /** The timing of any condition, or null if it is not evaluated for this cluster. */
+    public @Nullable Timing timing(ConditionSpec condition) {
         return judged.contains(condition) ? thresholds.timing(condition) : null;
     }
 
     /** Whether what is pending will have fired by then, when it stays true. */
     public boolean firesBy(Verdict pending, Instant time) {
-        Condition condition = Condition.ofKey(pending.condition());
+        ConditionSpec condition = condition(pending.condition());
         Timing timing = condition == null ? null : timing(condition);
         return timing != null && !pending.since().plus(timing.first()).isAfter(time);
     }
 
     public double limit(Limit limit) {
         return thresholds.limit(limit);
+    }
+
+    /** The value of a built-in limit, or of one that the profile declares. */
+    public double limit(String key) {
+        return thresholds.limit(key);
+    }
+
+    /** The configured threshold of the declarative rule with this key. */
+    public double threshold(String key) {
+        ThresholdRule rule = Objects.requireNonNull(catalogue().rule(key), key);
+        return Thresholds.number(
+                cluster.thresholds().get(key), rule.comparison().threshold(this));
+    }
+
+    /** The catalogue of the cluster's profile. */
+    public Catalogue catalogue() {
+        return thresholds.catalogue();
+    }
+
+    /** The built-in or profile-defined condition with this key, enabled or not; null if there is none. */
+    public @Nullable ConditionSpec condition(String key) {
+        return catalogue().condition(key);
+    }
+
+    /** The effect of a firing condition on this cluster's health. */
+    public Availability availability(String key) {
+        return catalogue().availability(key);
+    }
+
+    /** The texts of conditions, with this cluster's thresholds and terms. */
+    public ConditionText text() {
+        return new ConditionText(this);
+    }
+
+    /** The conditions that are evaluated for this cluster. */
+    public Set<ConditionSpec> enabled() {
+        return judged;
+    }
+
+    /** The concerns that have an enabled condition. */
+    public Set<Concern> concerns() {
+        Set<Concern> concerns = EnumSet.noneOf(Concern.class);
+        judged.forEach(condition -> concerns.add(condition.concern()));
+        return concerns;
     }
 
     /** The age from which a page no longer says how things are: three poll periods, at least 3 s. */
@@ -306,13 +363,15 @@ public final class WatchPlan {
         return periods.compareTo(LEAST_STALE) > 0 ? periods : LEAST_STALE;
     }
 
-    /** The conditions that are judged for this cluster, by the concern that judges them. */
+    /** The built-in conditions among {@link #enabled()}, by concern. */
     public Map<Concern, List<Condition>> conditions() {
         Map<Concern, List<Condition>> byConcern = new HashMap<>();
-        for (Condition condition : judged) {
-            byConcern
-                    .computeIfAbsent(condition.concern(), concern -> new ArrayList<>())
-                    .add(condition);
+        for (ConditionSpec spec : judged) {
+            if (spec instanceof Condition condition) {
+                byConcern
+                        .computeIfAbsent(condition.concern(), concern -> new ArrayList<>())
+                        .add(condition);
+            }
         }
         return byConcern;
     }

@@ -1,13 +1,25 @@
 package io.quorumwatch.profile;
 
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.ProfileCondition;
+import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.config.ConfigVocabulary;
+import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.NumberRange;
+import io.quorumwatch.config.ProfileKeys;
+import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.definition.InvalidProfileException;
 import io.quorumwatch.profile.definition.Profile;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What a configuration may say: the profiles and their parameters from here, conditions and limits from the catalogue. */
 public final class ProfileVocabulary implements ConfigVocabulary {
@@ -43,9 +55,43 @@ public final class ProfileVocabulary implements ConfigVocabulary {
         return profiles.profile(profile).voters();
     }
 
+    @Override
+    public ProfileKeys keys(String profile) {
+        return profiles.profile(profile).catalogue().parsed(ProfileKeys.class, ProfileVocabulary::keysOf);
+    }
+
+    private static ProfileKeys keysOf(Catalogue catalogue) {
+        Set<String> defined = new HashSet<>();
+        Map<String, String> comparisons = new HashMap<>();
+        for (ConditionSpec condition : catalogue.conditions()) {
+            if (condition instanceof ProfileCondition) {
+                defined.add(condition.key());
+            }
+            ThresholdRule rule = catalogue.rule(condition.key());
+            if (rule != null) {
+                comparisons.put(condition.key(), rule.comparison().operator());
+            }
+        }
+        Map<String, NumberRange> declared = catalogue.declaredLimits().stream()
+                .collect(Collectors.toUnmodifiableMap(key -> key, key -> NumberRange.ANY));
+        return new ProfileKeys(Set.copyOf(defined), declared, Map.copyOf(comparisons));
+    }
+
+    @Override
+    public ConfigVocabulary withProfiles(List<UserProfile.File> files) throws InvalidConfigException {
+        return new ProfileVocabulary(profiles.with(files), conditions, limits);
+    }
+
+    @Override
+    public @Nullable UserProfile userProfile(String name) {
+        return profiles.userProfile(name);
+    }
+
     private ProfileTerms check(String name) {
         Profile profile = profiles.profile(name);
         Set<String> unknown = new TreeSet<>(profile.thresholds().keySet());
+        unknown.removeAll(keys(name).conditions());
+        unknown.removeAll(keys(name).limits().keySet());
         unknown.removeAll(conditions);
         unknown.removeAll(limits.keySet());
         if (!unknown.isEmpty()) {

@@ -2,13 +2,17 @@ package io.quorumwatch.profile;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.profile.definition.InvalidProfileException;
+import io.quorumwatch.config.ProfileFiles;
+import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.definition.OwnInstance;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.ProfileFile;
+import io.quorumwatch.profile.definition.ProfileLayer;
 import io.quorumwatch.profile.interop.InteropDeriver;
 import io.quorumwatch.profile.logs.LogReader;
 import io.quorumwatch.profile.mosaik.MosaikDeriver;
@@ -21,10 +25,6 @@ import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -33,8 +33,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +42,6 @@ import org.jspecify.annotations.Nullable;
  * kind, and reading all would be a good part of their start. Safe for any thread.
  */
 public final class Profiles {
-
-    private static final SortedSet<String> NAMES = Collections.unmodifiableSortedSet(
-            new TreeSet<>(Set.of("etcd", "interop", "mosaik", "netsy", "zipnet", "zksync")));
 
     /**
      * The derivers of one name.
@@ -62,37 +59,61 @@ public final class Profiles {
         Deriver apply(Profile profile, ClusterConfig cluster, Predicate<String> anothersInstance);
     }
 
-    private final Map<String, Profile> read = new ConcurrentHashMap<>();
+    private final Map<String, LoadedProfile> userProfiles;
+    private final SortedSet<String> names = new TreeSet<>(BuiltInProfiles.NAMES);
 
-    private Profiles() {}
+    private Profiles(Map<String, LoadedProfile> userProfiles) {
+        this.userProfiles = userProfiles;
+        names.addAll(userProfiles.keySet());
+    }
 
     /** The profiles that the jar contains. */
     public static Profiles load() {
-        return new Profiles();
+        return new Profiles(Map.of());
+    }
+
+    /** Returns these profiles together with the ones in the files. */
+    public Profiles with(List<UserProfile.File> files) throws InvalidConfigException {
+        Stream<UserProfile.File> loaded = userProfiles.values().stream().flatMap(profile -> profile.files().stream());
+        try {
+            return new Profiles(LoadedProfile.parse(
+                    Stream.concat(loaded, files.stream()).distinct().toList()));
+        } catch (ProfileNode.Invalid e) {
+            throw ProfileFiles.invalid(e.problem());
+        }
     }
 
     /** The names, sorted. */
     public Set<String> names() {
-        return NAMES;
+        return Collections.unmodifiableSortedSet(names);
     }
 
-    /**
-     * The profile of this name.
-     *
-     * @throws InvalidProfileException when it says something that cannot be
-     */
+    /** The profile of this name. For a configured cluster, use {@link #profile(ClusterConfig)}. */
     public Profile profile(String name) {
-        if (!NAMES.contains(name)) {
+        if (!names.contains(name)) {
             throw new IllegalArgumentException("no profile '" + name + "', expected one of " + names());
         }
-        return read.computeIfAbsent(name, Profiles::read);
+        LoadedProfile loaded = userProfiles.get(name);
+        return loaded != null ? loaded.profile() : BuiltInProfiles.profile(name);
     }
 
-    private static Profile read(String name) {
-        Profile profile = ProfileFile.read(name, Profiles::text);
-        String deriver = profile.deriver();
-        if (deriver != null && derivers(profile) == null) {
-            throw new InvalidProfileException(name + ".deriver.name: found '" + deriver + "', which there is not");
+    /** The profile of a cluster: the user profile that was loaded with its configuration, or the profile of that name. */
+    public Profile profile(ClusterConfig cluster) {
+        return cluster.userProfile() instanceof LoadedProfile loaded ? loaded.profile() : profile(cluster.profile());
+    }
+
+    @Nullable
+    UserProfile userProfile(String name) {
+        return userProfiles.get(name);
+    }
+
+    static Profile build(List<ProfileLayer> chain) {
+        Profile profile = ProfileFile.profile(chain);
+        for (ProfileLayer layer : chain) {
+            ProfileNode name = layer.root().get("deriver").get("name");
+            if (!name.isAbsent() && name.text().equals(profile.deriver()) && derivers(profile) == null) {
+                throw name.invalid("the name of a built-in deriver");
+            }
         }
         return profile;
     }
@@ -108,16 +129,20 @@ public final class Profiles {
      * @param anothersInstance whether an instance that members speak of is another cluster's, see {@link OwnInstance}
      */
     public LookReader readerFor(ClusterConfig cluster, Predicate<String> anothersInstance) {
-        Profile profile = profile(cluster.profile());
+        Profile profile = profile(cluster);
         Derivers derivers = derivers(profile);
         Deriver deriver =
                 derivers == null ? Deriver.NONE : derivers.forCluster().apply(profile, cluster, anothersInstance);
-        return new ClusterReader(profile, cluster, deriver, families(profile.name()));
+        return new ClusterReader(profile, cluster, deriver, families(profile));
     }
 
     /** The families that are read of the pages of a profile's members. */
     public Set<String> families(String name) {
-        Profile profile = profile(name);
+        return families(profile(name));
+    }
+
+    /** The metric families that a profile reads. */
+    public Set<String> families(Profile profile) {
         Derivers derivers = derivers(profile);
         Set<String> families = new TreeSet<>(profile.families());
         families.addAll(derivers == null ? List.of() : derivers.families());
@@ -186,18 +211,6 @@ public final class Profiles {
 
     /** A reader for the logs of this cluster's members, see {@link #readerFor(ClusterConfig, Predicate)}. */
     public LogReader logReaderFor(ClusterConfig cluster, Predicate<String> anothersInstance) {
-        return new LogReader(profile(cluster.profile()).logs(), cluster, anothersInstance);
-    }
-
-    private static String text(String name) {
-        String resource = name + ".yaml";
-        try (InputStream in = Profiles.class.getResourceAsStream(resource)) {
-            if (in == null) {
-                throw new InvalidProfileException(name + ": there is no profile of this name");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new LogReader(profile(cluster).logs(), cluster, anothersInstance);
     }
 }

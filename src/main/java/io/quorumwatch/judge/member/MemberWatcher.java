@@ -2,6 +2,7 @@ package io.quorumwatch.judge.member;
 
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernWatcher;
+import io.quorumwatch.judge.ProfileRules;
 import io.quorumwatch.time.AgentClock;
 import java.util.List;
 
@@ -9,6 +10,6 @@ import java.util.List;
 public final class MemberWatcher extends ConcernWatcher {
 
     public MemberWatcher(AgentClock clock, List<WatchPlan> plans) {
-        super(clock, plans, MemberRules::new);
+        super(clock, plans, ProfileRules.with(MemberRules::new));
     }
 }

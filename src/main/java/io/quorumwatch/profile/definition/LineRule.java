@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param words what tells the line, in this case of letters; at least {@link #SHORTEST} characters unless they may stand anywhere
  * @param target how the target must begin; null for any
  * @param notTargets how the target must not begin
+ * @param name the name of the event, see {@link io.quorumwatch.bus.LogEvent#name()}
  */
 public record LineRule(
-        EventKind kind, By by, String words, @Nullable String target, List<String> notTargets) {
+        EventKind kind, By by, String words, @Nullable String target, List<String> notTargets, String name) {
 
     /** Messages and fields are looked up by so many first characters. */
     public static final int SHORTEST = 4;
@@ -28,6 +29,11 @@ public record LineRule(
         CONTAINS,
         /** As the name of a field of a line that has no message; in text formats, of its first field. */
         FIELD
+    }
+
+    /** A rule for a built-in kind of event. */
+    public LineRule(EventKind kind, By by, String words, @Nullable String target, List<String> notTargets) {
+        this(kind, by, words, target, notTargets, kind.word());
     }
 
     public LineRule {

@@ -2,12 +2,12 @@ package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.catalogue.ProfileNode;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * What a profile knows of logs.
@@ -34,58 +34,45 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields) {
         fields = Map.copyOf(fields);
     }
 
-    /** What a line may mean: not that a log is followed or lost, which only whoever reads it can say. */
-    static EventKind[] kinds() {
-        Set<EventKind> kinds = EnumSet.complementOf(EnumSet.of(EventKind.LOG_FOLLOWED, EventKind.LOG_LOST));
-        return kinds.toArray(new EventKind[0]);
-    }
-
-    /** Reads the sections {@code logs} (rules by event) and {@code log-fields}; both may be missing. */
-    static LogRules read(Fields file, Map<String, EventKind> kinds) {
+    /** Parses the optional sections {@code logs} and {@code log-fields}. */
+    static LogRules read(Layers layers) {
         List<LineRule> lines = new ArrayList<>();
-        Fields logs = file.child("logs");
-        for (String word : logs.keys()) {
-            EventKind kind = Fields.oneOf(logs.path(word), word, kinds);
-            lines.addAll(logs.list(word, item -> rule(kind, item)));
-        }
+        layers.merged("logs").forEach((name, patterns) -> {
+            Layers.checkName(name, patterns);
+            EventKind kind = EventKind.named(name);
+            if (kind == EventKind.LOG_FOLLOWED || kind == EventKind.LOG_LOST) {
+                throw patterns.invalid("reserved name", "a different name for the event");
+            }
+            patterns.nonEmpty().items().forEach(pattern -> lines.add(rule(name, pattern)));
+        });
         Map<String, List<String>> fields = new LinkedHashMap<>();
-        Fields names = file.child("log-fields");
-        if (names.keys().size() > LogEvent.MOST_FIELDS) {
-            throw new InvalidProfileException(file.path("log-fields") + ": found "
-                    + names.keys().size() + " names, expected at most " + LogEvent.MOST_FIELDS);
-        }
-        for (String name : names.keys()) {
-            fields.put(name, names.texts(name));
+        layers.merged("log-fields")
+                .forEach((name, keys) -> fields.put(name, keys.nonEmpty().texts()));
+        if (fields.size() > LogEvent.MOST_FIELDS) {
+            throw layers.last("log-fields").invalid(fields.size() + " names", "at most " + LogEvent.MOST_FIELDS);
         }
         return new LogRules(lines, fields);
     }
 
-    private static LineRule rule(EventKind kind, Fields.Item item) {
-        Fields entry = Fields.of(item.path(), item.value());
-        LineRule.By by = null;
-        String words = "";
-        for (LineRule.By way : LineRule.By.values()) {
-            String found = entry.optionalText(way.word());
-            if (found != null && by != null) {
-                throw notOneOf(item);
-            }
-            by = found == null ? by : way;
-            words = found == null ? words : found;
+    private static LineRule rule(String name, ProfileNode entry) {
+        entry.allowOnly("message", "contains", "field", "target", "not-targets");
+        List<LineRule.By> matchers = Arrays.stream(LineRule.By.values())
+                .filter(by -> entry.has(by.word()))
+                .toList();
+        if (matchers.size() != 1) {
+            throw entry.invalid("exactly one of message, contains and field");
         }
-        if (by == null) {
-            throw notOneOf(item);
+        LineRule.By by = matchers.get(0);
+        ProfileNode phrase = entry.get(by.word());
+        if (by != LineRule.By.CONTAINS && phrase.text().length() < LineRule.SHORTEST) {
+            throw phrase.invalid("at least " + LineRule.SHORTEST + " characters");
         }
-        if (by != LineRule.By.CONTAINS && words.length() < LineRule.SHORTEST) {
-            throw new InvalidProfileException(entry.path(by.word()) + ": found '" + words + "', expected at least "
-                    + LineRule.SHORTEST + " characters");
-        }
-        List<String> notTargets = entry.raw("not-targets") == null ? List.of() : entry.texts("not-targets");
-        LineRule rule = new LineRule(kind, by, words, entry.optionalText("target"), notTargets);
-        entry.done();
-        return rule;
-    }
-
-    private static InvalidProfileException notOneOf(Fields.Item item) {
-        return new InvalidProfileException(item.path() + ": expected message, contains or field, one of them");
+        return new LineRule(
+                EventKind.named(name),
+                by,
+                phrase.text(),
+                entry.get("target").optionalText(),
+                entry.get("not-targets").texts(),
+                name);
     }
 }

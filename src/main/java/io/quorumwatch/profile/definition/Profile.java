@@ -1,6 +1,9 @@
 package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.source.scrape.PageFormat;
@@ -31,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param deriver the name of the class of derivations, or null
  * @param settings the deriver's own numbers
  * @param format what the pages are written in
+ * @param namedSignals the signals that the profile defines in addition to the built-in ones
  */
 public record Profile(
         String name,
@@ -46,15 +50,61 @@ public record Profile(
         LogRules logs,
         @Nullable String deriver,
         Map<String, Long> settings,
-        PageFormat format) {
+        PageFormat format,
+        List<NamedSignal> namedSignals) {
 
     public Profile {
         voters = Set.copyOf(voters);
         groupRoles = Set.copyOf(groupRoles);
         signals = sorted(signals);
         groupSignals = sorted(groupSignals);
-        thresholds = Map.copyOf(thresholds);
+        thresholds = Catalogue.of(thresholds).thresholds();
         settings = Map.copyOf(settings);
+        namedSignals = List.copyOf(namedSignals);
+    }
+
+    /** A profile with built-in signals only. */
+    public Profile(
+            String name,
+            ProfileTerms terms,
+            Set<String> voters,
+            Set<String> groupRoles,
+            Map<Signal, List<Source>> signals,
+            Map<Signal, List<Source>> groupSignals,
+            @Nullable LinkRule links,
+            @Nullable IdentityRule identity,
+            RestartRule restart,
+            Map<String, ThresholdOverride> thresholds,
+            LogRules logs,
+            @Nullable String deriver,
+            Map<String, Long> settings,
+            PageFormat format) {
+        this(
+                name,
+                terms,
+                voters,
+                groupRoles,
+                signals,
+                groupSignals,
+                links,
+                identity,
+                restart,
+                thresholds,
+                logs,
+                deriver,
+                settings,
+                format,
+                List.of());
+    }
+
+    /** The profile's conditions, rules, terminology and runbook. */
+    public Catalogue catalogue() {
+        return Catalogue.of(thresholds);
+    }
+
+    /** The plan for a cluster that uses this profile. */
+    public WatchPlan plan(ClusterConfig cluster) {
+        return WatchPlan.of(cluster, voters, thresholds);
     }
 
     /** The roles whose members lead or follow: none where nobody votes. */
@@ -116,6 +166,10 @@ public record Profile(
 
     private Set<String> familiesWhere(Predicate<Source> which) {
         Set<String> families = new LinkedHashSet<>();
+        namedSignals.stream()
+                .flatMap(signal -> signal.sources().stream())
+                .filter(which)
+                .forEach(source -> families.addAll(source.families()));
         for (Map<Signal, List<Source>> map : List.of(signals, groupSignals)) {
             for (List<Source> sources : map.values()) {
                 sources.stream().filter(which).forEach(source -> families.addAll(source.families()));

@@ -1,223 +1,153 @@
 package io.quorumwatch.profile.definition;
 
-import io.quorumwatch.bus.EventKind;
-import io.quorumwatch.bus.Signal;
-import io.quorumwatch.bus.Word;
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
-import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.source.scrape.PageFormat;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.error.YAMLException;
+import java.util.stream.Collectors;
 
-/**
- * Reads profiles from YAML, strictly. A file may say {@code extends: other}: its maps of parameters, signals and conditions are
- * then laid over the other's key by key, everything else replaces it.
- */
+/** Parses a profile from YAML. Unknown keys and references are errors. */
 public final class ProfileFile {
 
-    private static final Set<String> MERGED =
-            Set.of("parameters", "signals", "group-signals", "restart", "conditions", "limits", "logs", "log-fields");
-
-    private static final Map<String, Signal> SIGNALS = byWord(Signal.values());
-    private static final Map<String, EventKind> EVENTS = byWord(LogRules.kinds());
-    private static final Map<String, How> HOWS = byWord(How.values());
-    private static final Map<String, PageFormat> FORMATS = byWord(PageFormat.values());
-    private static final Map<String, ParameterType> TYPES = parameterTypes();
+    private static final String DEFAULT_ROLE = "member";
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(1);
+    private static final Map<String, ParameterType> TYPES = Arrays.stream(ParameterType.values())
+            .collect(Collectors.toMap(type -> type.name().toLowerCase(Locale.ROOT), type -> type));
 
     private ProfileFile() {}
 
     /**
-     * The profile of this name.
+     * Parses the profile with this name.
      *
-     * @param text gives the file of a name; called for the profile and for those that it extends
-     * @throws InvalidProfileException when a file says something that cannot be
+     * @param text returns the YAML for a name; called for the profile and for those that it extends
+     * @throws InvalidProfileException if a file is invalid
      */
     public static Profile read(String name, Function<String, String> text) {
-        Fields file = Fields.of(name, merged(name, text, new HashSet<>()));
-        Profile profile = profile(name, file);
-        file.done();
-        return profile;
-    }
-
-    private static Map<String, Object> merged(String name, Function<String, String> text, Set<String> seen) {
-        if (!seen.add(name)) {
-            throw new InvalidProfileException(name + ".extends: leads back to itself");
-        }
-        Fields own = Fields.of(name, parse(name, text.apply(name)));
-        String base = own.optionalText("extends");
-        Map<String, Object> merged = base == null ? new LinkedHashMap<>() : merged(base, text, seen);
-        for (String key : own.keys()) {
-            if (key.equals("extends")) {
-                continue;
-            }
-            if (MERGED.contains(key) && merged.containsKey(key)) {
-                Map<String, Object> both = entries(Fields.of(name, merged.get(key)));
-                both.putAll(entries(Fields.of(own.path(key), own.raw(key))));
-                merged.put(key, both);
-            } else {
-                merged.put(key, own.raw(key));
-            }
-        }
-        return merged;
-    }
-
-    private static Map<String, Object> entries(Fields fields) {
-        Map<String, Object> entries = new LinkedHashMap<>();
-        fields.keys().forEach(key -> entries.put(key, fields.raw(key)));
-        return entries;
-    }
-
-    private static @Nullable Object parse(String name, String text) {
+        Function<String, ProfileLayer> load = each -> new ProfileLayer(each, ProfileNode.parse(each, text.apply(each)));
         try {
-            return PlainYaml.read(text);
-        } catch (YAMLException e) {
-            throw new InvalidProfileException(name + ": not YAML: " + e.getMessage());
+            return profile(load.apply(name).chain(base -> load.apply(base.text())));
+        } catch (ProfileNode.Invalid e) {
+            throw new InvalidProfileException(e.problem().oneLine());
         }
     }
 
-    private static Profile profile(String name, Fields file) {
-        Fields roles = Fields.of(file.path("roles"), file.raw("roles"));
-        Set<String> all = Set.copyOf(roles.texts("all"));
-        String defaultRole = role(roles, roles.text("default"), all);
-        // Where nobody votes, nobody is named.
-        Set<String> voters = roles.raw("voters") == null ? Set.of() : roles(roles, "voters", all);
-        Set<String> groupRoles = roles(roles, "in-group", all);
-        roles.done();
-        Map<String, ParameterType> parameters = new LinkedHashMap<>();
-        Map<String, Object> defaults = new LinkedHashMap<>();
-        readParameters(file.child("parameters"), parameters, defaults);
-        Duration pollEvery = Fields.duration(file.path("poll-every"), file.raw("poll-every"));
-        Map<String, Long> settings = new HashMap<>();
-        String deriver = deriver(file, settings);
-        Fields pages = file.child("pages");
-        String format = pages.optionalText("format");
-        Profile profile = new Profile(
-                name,
-                new ProfileTerms(all, defaultRole, pollEvery, parameters, defaults, pageTerms(pages)),
-                voters,
-                groupRoles,
-                signals(file.child("signals")),
-                signals(file.child("group-signals")),
-                Sources.links(file),
-                Sources.identity(file),
-                Sources.restart(file),
-                thresholds(file),
-                LogRules.read(file, EVENTS),
-                deriver,
-                settings,
-                format == null ? PageFormat.EXPOSITION : Fields.oneOf(pages.path("format"), format, FORMATS));
-        pages.done();
-        return profile;
+    /**
+     * Builds a profile from its files, base first.
+     *
+     * @throws ProfileNode.Invalid if a file is invalid
+     */
+    public static Profile profile(List<ProfileLayer> chain) {
+        Layers layers = new Layers(chain);
+        Roles roles = Roles.read(layers.last("roles"));
+        ProfileNode pages = layers.last("pages");
+        pages.allowOnly("format", "path", "patience");
+        ProfileNode deriver = layers.last("deriver");
+        Catalogue catalogue = new CatalogueParser(layers, roles.all(), roles.inGroup()).parse();
+        return new Profile(
+                layers.top().name(),
+                terms(layers, roles, pages),
+                roles.voters(),
+                roles.inGroup(),
+                Sources.builtIn(layers, "signals"),
+                Sources.builtIn(layers, "group-signals"),
+                Sources.links(layers.last("links")),
+                Sources.identity(layers.last("identity")),
+                Sources.restart(layers),
+                catalogue.thresholds(),
+                LogRules.read(layers),
+                deriver.isAbsent() ? null : deriver.get("name").text(),
+                settings(deriver),
+                pages.get("format").oneOf(List.of(PageFormat.values()), PageFormat.EXPOSITION),
+                Sources.named(layers));
     }
 
-    /** What is not said is as with metrics pages. */
-    private static PageTerms pageTerms(Fields pages) {
-        String path = pages.optionalText("path");
-        Duration patience = pages.optionalDuration("patience");
-        return new PageTerms(
-                path == null ? PageTerms.METRICS.path() : path,
-                patience == null ? PageTerms.METRICS.patience() : patience);
-    }
+    private record Roles(Set<String> all, String byDefault, Set<String> voters, Set<String> inGroup) {
 
-    private static @Nullable String deriver(Fields file, Map<String, Long> settings) {
-        if (file.raw("deriver") == null) {
-            return null;
-        }
-        Fields deriver = file.child("deriver");
-        String name = deriver.text("name");
-        for (String key : deriver.keys()) {
-            if (!key.equals("name")) {
-                settings.put(key, Fields.wholeNumber(deriver.path(key), deriver.raw(key)));
+        static Roles read(ProfileNode node) {
+            if (node.isAbsent()) {
+                Set<String> only = Set.of(DEFAULT_ROLE);
+                return new Roles(only, DEFAULT_ROLE, only, only);
             }
+            node.allowOnly("all", "default", "voters", "in-group");
+            node.get("all").nonEmpty().items().forEach(role -> Layers.checkName(role.text(), role));
+            Set<String> all = Set.copyOf(node.get("all").texts());
+            return new Roles(
+                    all,
+                    node.get("default").oneOf(all, "role"),
+                    roles(node.get("voters"), all),
+                    roles(node.get("in-group").nonEmpty(), all));
         }
-        return name;
     }
 
-    private static Set<String> roles(Fields roles, String key, Set<String> all) {
-        Set<String> chosen = new HashSet<>();
-        roles.texts(key).forEach(role -> chosen.add(role(roles, role, all)));
-        return chosen;
+    static Set<String> roles(ProfileNode list, Set<String> allowed) {
+        return list.items().stream().map(role -> role.oneOf(allowed, "role")).collect(Collectors.toSet());
     }
 
-    private static String role(Fields roles, String role, Set<String> all) {
-        Map<String, String> allowed = new HashMap<>();
-        all.forEach(each -> allowed.put(each, each));
-        return Fields.oneOf(roles.path("all"), role, allowed);
-    }
-
-    private static void readParameters(
-            Fields all, Map<String, ParameterType> parameters, Map<String, Object> defaults) {
-        for (String name : all.keys()) {
-            Fields parameter = Fields.of(all.path(name), all.raw(name));
-            ParameterType type = Fields.oneOf(parameter.path("type"), parameter.text("type"), TYPES);
+    private static ProfileTerms terms(Layers layers, Roles roles, ProfileNode pages) {
+        Map<String, ParameterType> parameters = new HashMap<>();
+        Map<String, Object> defaults = new HashMap<>();
+        layers.merged("parameters").forEach((name, parameter) -> {
+            Layers.checkName(name, parameter);
+            parameter.allowOnly("type", "default");
+            ParameterType type = parameter.get("type").oneOf(TYPES);
             parameters.put(name, type);
-            Object value = parameter.raw("default");
-            if (value != null) {
-                String path = parameter.path("default");
-                defaults.put(
-                        name,
-                        switch (type) {
-                            case DURATION -> Fields.duration(path, value);
-                            case NUMBER -> Fields.wholeNumber(path, value);
-                            case NUMBERS -> throw new InvalidProfileException(path + ": a list has no default");
-                            case TEXT -> Fields.text(path, value);
-                        });
+            if (parameter.has("default")) {
+                defaults.put(name, defaultValue(type, parameter.get("default")));
             }
-            parameter.done();
-        }
+        });
+        PageTerms endpoint =
+                new PageTerms(path(pages.get("path")), interval(pages.get("patience"), PageTerms.METRICS.patience()));
+        return new ProfileTerms(
+                roles.all(),
+                roles.byDefault(),
+                interval(layers.last("poll-every"), DEFAULT_INTERVAL),
+                parameters,
+                defaults,
+                endpoint);
     }
 
-    private static Map<Signal, List<Source>> signals(Fields all) {
-        Map<Signal, List<Source>> signals = new EnumMap<>(Signal.class);
-        for (String word : all.keys()) {
-            Signal signal = Fields.oneOf(all.path(word), word, SIGNALS);
-            signals.put(signal, all.list(word, item -> Sources.source(item, HOWS)));
-        }
-        return signals;
+    private static Object defaultValue(ParameterType type, ProfileNode value) {
+        return switch (type) {
+            case DURATION -> value.duration();
+            case NUMBER -> value.wholeNumber();
+            case NUMBERS -> throw value.invalid("no default for a list");
+            case TEXT -> value.text();
+        };
     }
 
-    private static Map<String, ThresholdOverride> thresholds(Fields file) {
-        Map<String, ThresholdOverride> thresholds = new HashMap<>();
-        Fields conditions = file.child("conditions");
-        for (String key : conditions.keys()) {
-            thresholds.put(key, Sources.condition(conditions, key));
+    private static String path(ProfileNode node) {
+        String path = node.isAbsent() ? PageTerms.METRICS.path() : node.text();
+        if (!path.matches("/[\\w./~?&=:,+-]*")) {
+            throw node.invalid("a URL path such as /metrics");
         }
-        Fields limits = file.child("limits");
-        for (String key : limits.keys()) {
-            if (!(limits.raw(key) instanceof Number limit)) {
-                throw new InvalidProfileException(
-                        limits.path(key) + ": found " + Fields.shown(limits.raw(key)) + ", expected a number");
+        return path;
+    }
+
+    private static Duration interval(ProfileNode node, Duration otherwise) {
+        Duration interval = node.isAbsent() ? otherwise : node.duration();
+        if (interval.toMillis() < 100 || interval.compareTo(Duration.ofHours(1)) > 0) {
+            throw node.invalid("a duration from 100ms to 1h");
+        }
+        return interval;
+    }
+
+    private static Map<String, Long> settings(ProfileNode deriver) {
+        Map<String, Long> settings = new HashMap<>();
+        deriver.entries().forEach((key, value) -> {
+            if (!key.equals("name")) {
+                settings.put(key, value.wholeNumber());
             }
-            thresholds.put(key, new ThresholdOverride(true, null, null, null, limit.doubleValue()));
-        }
-        return thresholds;
-    }
-
-    private static <T extends Word> Map<String, T> byWord(T[] constants) {
-        Map<String, T> byWord = new HashMap<>();
-        for (T constant : constants) {
-            byWord.put(constant.word(), constant);
-        }
-        return byWord;
-    }
-
-    private static Map<String, ParameterType> parameterTypes() {
-        Map<String, ParameterType> types = new HashMap<>();
-        for (ParameterType type : ParameterType.values()) {
-            types.put(type.name().toLowerCase(Locale.ROOT), type);
-        }
-        return types;
+        });
+        return settings;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.source.exposition.Labels;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param peer the label with the identity of a peer that a series is about; only those of peers that the page's {@link LinkRule} does
  *     not show to be lost are meant then. Null when series are not about peers
  * @param byOneMember whether only one member tells it at a time, so that a page without it lacks nothing
+ * @param filters further restrictions on the labels of a series
  */
 public record Source(
         List<String> families,
@@ -29,7 +31,8 @@ public record Source(
         boolean zeroIsAbsent,
         boolean onlyWhenLeading,
         @Nullable String peer,
-        boolean byOneMember) {
+        boolean byOneMember,
+        List<LabelFilter> filters) {
 
     /** Stands for the name under which the cluster labels its own series. */
     public static final String INSTANCE = "$instance";
@@ -40,6 +43,31 @@ public record Source(
     public Source {
         families = List.copyOf(families);
         labels = Map.copyOf(labels);
+        filters = List.copyOf(filters);
+    }
+
+    /** A source without label filters. */
+    public Source(
+            List<String> families,
+            Map<String, String> labels,
+            How how,
+            boolean documented,
+            boolean fallback,
+            boolean zeroIsAbsent,
+            boolean onlyWhenLeading,
+            @Nullable String peer,
+            boolean byOneMember) {
+        this(families, labels, how, documented, fallback, zeroIsAbsent, onlyWhenLeading, peer, byOneMember, List.of());
+    }
+
+    /** Whether a series passes all {@link #filters()}. */
+    public boolean accepts(Labels series) {
+        for (LabelFilter filter : filters) {
+            if (!filter.accepts(series)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether the series are told apart by group. */

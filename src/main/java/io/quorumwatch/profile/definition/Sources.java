@@ -1,115 +1,154 @@
 package io.quorumwatch.profile.definition;
 
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.ProfileNode;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the entries of a profile's file that say where something stands on a page. */
+/** Parses the sections of a profile that map metrics to signals, links, identity and restarts. */
 final class Sources {
-
-    /** What an application counts that is built on the watched system, beside the system's own counters. */
-    private static final String APPLICATION_COUNTERS = "application-counters";
 
     private Sources() {}
 
-    static Source source(Fields.Item item, Map<String, How> hows) {
-        Fields entry = Fields.of(item.path(), item.value());
-        List<String> families = entry.texts("metrics");
-        Map<String, String> labels = labels(entry);
-        String how = entry.optionalText("how");
-        Source source = new Source(
-                families,
+    /** The built-in signals of a section. */
+    static Map<Signal, List<Source>> builtIn(Layers layers, String section) {
+        Map<Signal, List<Source>> signals = new EnumMap<>(Signal.class);
+        layers.merged(section).forEach((name, node) -> {
+            Signal signal = Signal.named(name);
+            if (signal != null) {
+                signals.put(signal, sources(node));
+            }
+        });
+        return signals;
+    }
+
+    /** The other signals of both sections. */
+    static List<NamedSignal> named(Layers layers) {
+        Map<String, NamedSignal> signals = new LinkedHashMap<>();
+        for (ProfileLayer file : layers.files()) {
+            for (String section : List.of("signals", "group-signals")) {
+                file.root().get(section).entries().forEach((name, node) -> {
+                    if (Signal.named(name) == null) {
+                        Layers.checkName(name, node);
+                        signals.put(name, new NamedSignal(name, sources(node), !section.equals("signals")));
+                    }
+                });
+            }
+        }
+        return List.copyOf(signals.values());
+    }
+
+    static List<Source> sources(ProfileNode list) {
+        return list.nonEmpty().items().stream().map(Sources::source).toList();
+    }
+
+    private static Source source(ProfileNode entry) {
+        entry.allowOnly(
+                "metrics",
+                "labels",
+                "not-labels",
+                "how",
+                "documented",
+                "fallback",
+                "zero-is-absent",
+                "only-when-leading",
+                "peer",
+                "by-one-member");
+        Map<String, String> labels = new HashMap<>();
+        List<LabelFilter> filters = new ArrayList<>();
+        entry.get("labels").entries().forEach((label, value) -> {
+            if (value.isList()) {
+                filters.add(new LabelFilter(label, Set.copyOf(value.nonEmpty().texts()), false));
+            } else {
+                labels.put(label, labelValue(value));
+            }
+        });
+        entry.get("not-labels")
+                .entries()
+                .forEach((label, value) -> filters.add(
+                        new LabelFilter(label, Set.copyOf(value.nonEmpty().texts()), true)));
+        return new Source(
+                metrics(entry.get("metrics")),
                 labels,
-                how == null ? How.VALUE : Fields.oneOf(entry.path("how"), how, hows),
-                entry.flag("documented"),
-                entry.flag("fallback"),
-                entry.flag("zero-is-absent"),
-                entry.flag("only-when-leading"),
-                entry.optionalText("peer"),
-                entry.flag("by-one-member"));
-        entry.done();
-        return source;
+                entry.get("how").oneOf(List.of(How.values()), How.VALUE),
+                entry.get("documented").flag(),
+                entry.get("fallback").flag(),
+                entry.get("zero-is-absent").flag(),
+                entry.get("only-when-leading").flag(),
+                entry.get("peer").optionalText(),
+                entry.get("by-one-member").flag(),
+                filters);
     }
 
-    static @Nullable LinkRule links(Fields file) {
-        if (file.raw("links") == null) {
+    static @Nullable LinkRule links(ProfileNode entry) {
+        if (entry.isAbsent()) {
             return null;
         }
-        Fields entry = file.child("links");
-        LinkRule rule = new LinkRule(
-                entry.texts("metrics"), labels(entry), entry.text("peer"), entry.flag("documented"), heard(entry));
-        entry.done();
-        return rule;
+        entry.allowOnly("metrics", "labels", "peer", "documented", "heard");
+        Map<String, String> labels = new HashMap<>();
+        entry.get("labels").entries().forEach((label, value) -> labels.put(label, labelValue(value)));
+        ProfileNode heard = entry.get("heard");
+        heard.allowOnly("metric", "peer");
+        return new LinkRule(
+                metrics(entry.get("metrics")),
+                labels,
+                entry.get("peer").text(),
+                entry.get("documented").flag(),
+                heard.isAbsent()
+                        ? null
+                        : new LinkRule.Heard(
+                                metric(heard.get("metric")), heard.get("peer").text()));
     }
 
-    private static LinkRule.@Nullable Heard heard(Fields links) {
-        if (links.raw("heard") == null) {
-            return null;
+    static @Nullable IdentityRule identity(ProfileNode list) {
+        List<IdentityRule.Place> places = new ArrayList<>();
+        for (ProfileNode entry : list.items()) {
+            entry.allowOnly("metric", "label");
+            places.add(new IdentityRule.Place(
+                    metric(entry.get("metric")), entry.get("label").text()));
         }
-        Fields entry = links.child("heard");
-        LinkRule.Heard heard = new LinkRule.Heard(entry.text("metric"), entry.text("peer"));
-        entry.done();
-        return heard;
+        return places.isEmpty() ? null : new IdentityRule(places);
     }
 
-    static @Nullable IdentityRule identity(Fields file) {
-        if (file.raw("identity") == null) {
-            return null;
-        }
-        return new IdentityRule(file.list("identity", item -> {
-            Fields entry = Fields.of(item.path(), item.value());
-            IdentityRule.Place place = new IdentityRule.Place(entry.text("metric"), entry.text("label"));
-            entry.done();
-            return place;
-        }));
-    }
-
-    static RestartRule restart(Fields file) {
-        if (file.raw("restart") == null) {
+    static RestartRule restart(Layers layers) {
+        layers.all("restart")
+                .forEach(entry -> entry.allowOnly("start-time", "counters", "application-counters", "vanishing"));
+        Map<String, ProfileNode> entry = layers.merged("restart");
+        if (entry.isEmpty()) {
             return RestartRule.BY_ABSENCE_ALONE;
         }
-        Fields entry = file.child("restart");
-        Set<String> counters = new HashSet<>(entry.texts("counters"));
-        if (entry.raw(APPLICATION_COUNTERS) != null) {
-            counters.addAll(entry.texts(APPLICATION_COUNTERS));
-        }
-        RestartRule rule = new RestartRule(entry.text("start-time"), counters, entry.flag("vanishing"));
-        entry.done();
-        return rule;
+        Set<String> counters = Stream.of("counters", "application-counters")
+                .flatMap(key -> Stream.ofNullable(entry.get(key)))
+                .flatMap(list -> metrics(list).stream())
+                .collect(Collectors.toSet());
+        ProfileNode startTime = entry.get("start-time");
+        ProfileNode vanishing = entry.get("vanishing");
+        return new RestartRule(
+                startTime == null ? "" : metric(startTime), counters, vanishing != null && vanishing.flag());
     }
 
-    /** {@code on}, {@code off}, or a map of holds. */
-    static ThresholdOverride condition(Fields conditions, String key) {
-        Object value = conditions.raw(key);
-        if (value instanceof Boolean on) {
-            return new ThresholdOverride(on, null, null, null, null);
-        }
-        Fields entry = Fields.of(conditions.path(key), value);
-        ThresholdOverride override = new ThresholdOverride(
-                true,
-                entry.optionalDuration("warning"),
-                entry.optionalDuration("page"),
-                entry.optionalDuration("clear-after"),
-                null);
-        entry.done();
-        return override;
+    private static List<String> metrics(ProfileNode list) {
+        return list.nonEmpty().items().stream().map(Sources::metric).toList();
     }
 
-    private static Map<String, String> labels(Fields entry) {
-        Fields all = entry.child("labels");
-        Map<String, String> labels = new HashMap<>();
-        for (String name : all.keys()) {
-            String value = Fields.text(all.path(name), all.raw(name));
-            if (value.startsWith("$") && !value.equals(Source.INSTANCE) && !value.equals(Source.GROUP)) {
-                throw new InvalidProfileException(all.path(name) + ": found '" + value + "', expected "
-                        + Source.INSTANCE + " or " + Source.GROUP);
-            }
-            labels.put(name, value);
+    private static String metric(ProfileNode name) {
+        if (!name.text().matches("[a-zA-Z_:][a-zA-Z0-9_:.-]*")) {
+            throw name.invalid("a metric name without labels");
         }
-        return labels;
+        return name.text();
+    }
+
+    private static String labelValue(ProfileNode value) {
+        return value.text().startsWith("$")
+                ? value.oneOf(List.of(Source.INSTANCE, Source.GROUP), "variable")
+                : value.text();
     }
 }

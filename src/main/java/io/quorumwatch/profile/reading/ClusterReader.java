@@ -10,6 +10,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.definition.How;
 import io.quorumwatch.profile.definition.IdentityRule;
 import io.quorumwatch.profile.definition.LinkRule;
+import io.quorumwatch.profile.definition.NamedSignal;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.Source;
 import io.quorumwatch.profile.reading.Deriver.Derivation;
@@ -191,6 +192,13 @@ public final class ClusterReader implements LookReader {
                 }
             }
         });
+        boolean inGroup = !derivation.foreign()
+                && profile.groupRoles().contains(look.member().role());
+        for (NamedSignal signal : profile.namedSignals()) {
+            if (inGroup || !signal.groupOnly()) {
+                signals.set(signal.name(), sources.read(signal, signals.get(Signal.LEADS) == 1));
+            }
+        }
         if (derivation.foreign()) {
             signals.set(Signal.IN_GROUP, 0);
         } else if (signals.get(Signal.LEADS) == 1) {

@@ -20,17 +20,17 @@ final class Percentiles {
 
     private static final double QUANTILE = 0.99;
 
-    /** Histograms of one family, one for each peer; more than that many are not followed. */
-    private static final int MOST_SERIES = 16;
+    /** Histograms of one family, one for each peer or method; more than that many are not followed. */
+    private static final int MOST_SERIES = 64;
 
-    private final Map<String, Map<List<String>, Deque<State>>> families = new HashMap<>();
+    private final Map<Object, Map<List<String>, Deque<State>>> families = new HashMap<>();
 
     /**
      * The greatest percentile of the family's histograms; {@code NaN} while there is no earlier look to compare with, or no histogram. Where
      * nothing was observed in the window nothing was slow either, and it is 0: an idle member that syncs nothing hides nothing.
      */
-    double greatest(String family, List<Sample> buckets, Instant at) {
-        Map<List<String>, Deque<State>> series = families.computeIfAbsent(family, name -> new HashMap<>());
+    double greatest(Object source, List<Sample> buckets, Instant at) {
+        Map<List<String>, Deque<State>> series = families.computeIfAbsent(source, name -> new HashMap<>());
         double greatest = Double.NaN;
         Map<List<String>, HistogramSnapshot> present = HistogramSnapshot.of(buckets);
         // Who comes back begins anew: what was observed meanwhile is not its doing.

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.profile.definition.How;
 import io.quorumwatch.profile.definition.LinkRule;
+import io.quorumwatch.profile.definition.NamedSignal;
 import io.quorumwatch.profile.definition.Source;
 import io.quorumwatch.source.exposition.Sample;
 import java.time.Instant;
@@ -47,7 +48,7 @@ final class SignalSources {
     Source find(Signal signal, List<Source> sources, BiPredicate<Signal, Source> allowed) {
         for (int i = 0; i < sources.size(); i++) {
             Source source = sources.get(i);
-            value = allowed.test(signal, source) ? value(signal, source) : Double.NaN;
+            value = allowed.test(signal, source) ? value(signal.word(), source) : Double.NaN;
             if (!Double.isNaN(value) && !(source.zeroIsAbsent() && value == 0)) {
                 return source;
             }
@@ -55,12 +56,23 @@ final class SignalSources {
         return null;
     }
 
+    /** The value from the first source that has one; {@code NaN} if none has. */
+    double read(NamedSignal signal, boolean leads) {
+        for (Source source : signal.sources()) {
+            double found = source.onlyWhenLeading() && !leads ? Double.NaN : value(signal.name(), source);
+            if (!Double.isNaN(found) && !(source.zeroIsAbsent() && found == 0)) {
+                return found;
+            }
+        }
+        return Double.NaN;
+    }
+
     /** What the source says that was found last. */
     double value() {
         return value;
     }
 
-    private double value(Signal signal, Source source) {
+    private double value(String signal, Source source) {
         if (source.how() == How.DERIVED) {
             return derived.get(signal);
         }
@@ -139,7 +151,7 @@ final class SignalSources {
     private List<Sample> buckets(Source source, String group) {
         List<Sample> buckets = page.samples(source.families().get(0) + "_bucket");
         Set<String> lost = source.peer() == null || links == null ? Set.of() : lostPeers(links);
-        return source.labels().isEmpty() && lost.isEmpty()
+        return source.labels().isEmpty() && source.filters().isEmpty() && lost.isEmpty()
                 ? buckets
                 : buckets.stream()
                         .filter(sample -> isMeant(sample, source, group) && !isAbout(sample, source, lost))
@@ -165,6 +177,8 @@ final class SignalSources {
     }
 
     private boolean isMeant(Sample sample, Source source, String group) {
-        return source.labels().isEmpty() || Scope.matches(sample.labels(), source.labels(), scope.instance(), group);
+        return source.accepts(sample.labels())
+                && (source.labels().isEmpty()
+                        || Scope.matches(sample.labels(), source.labels(), scope.instance(), group));
     }
 }

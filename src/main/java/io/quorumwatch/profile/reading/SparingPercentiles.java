@@ -40,8 +40,7 @@ final class SparingPercentiles {
         if (last == null || !last.holds(at)) {
             // The first page is only there to compare the second one with.
             Duration holds = last == null ? Duration.ZERO : EVERY;
-            last = new Reckoned(
-                    at, holds, percentiles.greatest(source.families().get(0), buckets.get(), at));
+            last = new Reckoned(at, holds, percentiles.greatest(asked, buckets.get(), at));
             reckoned.put(asked, last);
         }
         return last.percentile();

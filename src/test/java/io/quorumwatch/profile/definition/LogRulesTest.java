@@ -56,21 +56,18 @@ class LogRulesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "node-up: | nod-up: | p.logs.nod-up: found 'nod-up', expected one of",
-                "node-up: | log-lost: | p.logs.log-lost: found 'log-lost', expected one of",
-                "message: oh no | massage: oh no | p.logs.panic[1]: expected message, contains or field, one of them",
-                "message: oh no | target: oh no | p.logs.panic[1]: expected message, contains or field, one of them",
-                "message: oh no | message: oh no, contains: oh | p.logs.panic[1]: expected message, contains or field, one of them",
-                "message: oh no | message: oh | p.logs.panic[1].message: found 'oh', expected at least 4 characters",
-                "field: panic_of | 'field: panic_of, contains: oh' | p.logs.panic[2]: expected message, contains or field, one of them",
-                "field: panic_of | field: of | p.logs.panic[2].field: found 'of', expected at least 4 characters",
-                "message: oh no | message: 5000 | p.logs.panic[1].message: found '5000', expected text",
-                "contains: panicked | contains: '' | p.logs.panic[0].contains: found '', expected text",
-                "not-targets: | not-target: | p.logs.panic[0].not-target: unknown key",
-                "'[b, \"c::\"]' | b | p.logs.panic[0].not-targets: found 'b', expected a list",
-                "{message: oh no} | oh no | p.logs.panic[1]: found 'oh no', expected a map",
-                "'[peer, from]' | peer | p.log-fields.peer: found 'peer', expected a list",
-                "log-fields: | log-field: | p.log-field: unknown key",
+                "node-up: | node up: | p:6: logs.node up: invalid name",
+                "node-up: | log-lost: | p:6: logs.log-lost: reserved name",
+                "message: oh no | massage: oh no | p:9: logs.panic[1].massage: unknown key",
+                "message: oh no | target: oh no | p:9: logs.panic[1]: invalid mapping; expected exactly one of",
+                "message: oh no | message: oh no, contains: oh | p:9: logs.panic[1]: invalid mapping; expected exactly one of",
+                "message: oh no | message: oh | p:9: logs.panic[1].message: invalid value \"oh\"; expected at least 4 characters",
+                "field: panic_of | field: of | p:10: logs.panic[2].field: invalid value \"of\"; expected at least 4 characters",
+                "contains: panicked | contains: '' | p:8: logs.panic[0].contains: invalid value \"\"; expected text",
+                "not-targets: | not-target: | p:8: logs.panic[0].not-target: unknown key",
+                "{message: oh no} | oh no | p:9: logs.panic[1]: invalid value \"oh no\"; expected a mapping",
+                "[peer, from] | [] | p:12: log-fields.peer: missing value",
+                "log-fields: | log-field: | p:11: log-field: unknown key",
             })
     void saysWhereARuleIsWrong(String right, String wrong, String message) {
         assertThat(SMALL).contains(right);
@@ -88,6 +85,6 @@ class LogRulesTest {
         }
         assertThatThrownBy(() -> read(many.toString()))
                 .isInstanceOf(InvalidProfileException.class)
-                .hasMessage("p.log-fields: found 17 names, expected at most 16");
+                .hasMessage("p:11: log-fields: 17 names; expected at most 16");
     }
 }

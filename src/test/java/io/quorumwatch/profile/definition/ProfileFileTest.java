@@ -75,29 +75,30 @@ class ProfileFileTest {
     void refusesAFileThatExtendsItself() {
         assertThatThrownBy(() -> ProfileFile.read("p", name -> "extends: p"))
                 .isInstanceOf(InvalidProfileException.class)
-                .hasMessage("p.extends: leads back to itself");
+                .hasMessageStartingWith("p:1: extends: inheritance cycle");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "leads:      | leeds:          | p.group-signals.leeds: found 'leeds', expected one of",
-                "how: derived| how: guessed    | p.group-signals.leads[1].how: found 'guessed', expected one of",
-                "vanishing:  | vanish:         | p.restart.vanish: unknown key, expected one of",
-                "poll-every: 1s | poll-every: 1 | p.poll-every: found '1', expected a duration with a unit",
-                "default: member | default: boss | p.roles.all: found 'boss', expected one of [guest, member]",
-                "type: number | type: count     | p.parameters.size.type: found 'count', expected one of",
-                "default: 2s | default: soon    | p.parameters.patience.default: found 'soon'",
-                "$instance   | $cluster        | p.group-signals.leads[0].labels.cluster: found '$cluster'",
-                "factor: 3   | factor: many     | p.deriver.factor: found 'many', expected a whole number",
-                "warning: 4s | warned: 4s       | p.conditions.leader-absent.warned: unknown key",
-                "entries: 7  | entries: few     | p.limits.raft-lag-entries: found 'few', expected a number",
-                "[started]   | []               | p.signals.start-time[0].metrics: found '[]', expected a list",
-                "links:      | lynx:            | p.lynx: unknown key",
-                "metric: me, | metric: 5,       | p.identity[0].metric: found '5', expected text",
-                "vanishing: true | vanishing: 1 | p.restart.vanishing: found '1', expected true or false",
-                "limits:     | signals:         | p: not YAML",
+                "leads: | Leads: | p:8: group-signals.Leads: invalid name",
+                "how: derived | how: guessed | p:8: group-signals.leads[1].how: unknown name \"guessed\"; expected one of",
+                "vanishing: | vanish: | p:13: restart.vanish: unknown key",
+                "poll-every: 1s | poll-every: 1 | p:2: poll-every: invalid value \"1\"; expected a duration",
+                "poll-every: 1s | poll-every: 0s | p:2: poll-every: invalid value \"0s\"; expected a duration from 100ms",
+                "default: member | default: boss | p:1: roles.default: unknown role \"boss\"; expected one of guest, member",
+                "type: number | type: count | p:5: parameters.size.type: unknown name \"count\"",
+                "default: 2s | default: soon | p:4: parameters.patience.default: invalid value \"soon\"",
+                "$instance | $cluster | p:8: group-signals.leads[0].labels.cluster: unknown variable",
+                "factor: 3 | factor: many | p:6: deriver.factor: invalid value \"many\"; expected a whole number",
+                "warning: 4s | warned: 4s | p:14: conditions.leader-absent.warned: unknown key",
+                "entries: 7 | entries: few | p:15: limits.raft-lag-entries: invalid value \"few\"; expected a number",
+                "[started] | [] | p:10: signals.start-time[0].metrics: missing value; expected a list",
+                "links: | lynx: | p:11: lynx: unknown key",
+                "metric: me, | metric: 5, | p:12: identity[0].metric: invalid value \"5\"; expected a metric name",
+                "vanishing: true | vanishing: 1 | p:13: restart.vanishing: invalid value \"1\"; expected true",
+                "limits: | signals: | p:15: signals: duplicate key",
             })
     void saysWhereAFileIsWrong(String right, String wrong, String message) {
         assertThat(SMALL).contains(right);

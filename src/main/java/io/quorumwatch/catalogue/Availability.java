@@ -1,0 +1,11 @@
+package io.quorumwatch.catalogue;
+
+import io.quorumwatch.bus.Word;
+
+/** What a firing condition means for a cluster's health status, at any severity. */
+public enum Availability implements Word {
+    /** The cluster still serves. */
+    AFFECTED,
+    /** The cluster does not serve, or its data cannot be trusted. */
+    NOT_READY
+}

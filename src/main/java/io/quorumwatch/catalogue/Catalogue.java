@@ -1,0 +1,182 @@
+package io.quorumwatch.catalogue;
+
+import io.quorumwatch.config.ThresholdOverride;
+import java.util.AbstractMap;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The conditions, rules, terminology and runbook of one profile. Immutable, and shared by all clusters of the profile. */
+public final class Catalogue {
+
+    /** The built-in conditions with their defaults, for a plan that has no profile. */
+    public static final Catalogue DEFAULT = new Catalogue(
+            Arrays.stream(Condition.values()).map(CatalogueEntry::of).toList(), Map.of(), Traits.NONE);
+
+    /**
+     * The parts of a profile that do not belong to a single condition.
+     *
+     * @param metrics the metric families of each signal, by signal name
+     * @param javaRules the class names of the profile's Java rules
+     * @param runbook the runbook sections of each file, base profile first
+     */
+    public record Traits(
+            Terminology terminology,
+            Set<String> capabilities,
+            Map<String, List<String>> metrics,
+            List<String> javaRules,
+            List<ProfileNode> runbook) {
+
+        static final Traits NONE = new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of());
+
+        public Traits {
+            capabilities = Set.copyOf(capabilities);
+            metrics = Map.copyOf(metrics);
+            javaRules = List.copyOf(javaRules);
+            runbook = List.copyOf(runbook);
+        }
+    }
+
+    private final Map<String, CatalogueEntry> entries = new LinkedHashMap<>();
+    private final List<ConditionSpec> conditions;
+    private final Map<String, ThresholdOverride> overrides;
+    private final Traits traits;
+    private final Map<Class<?>, Object> parsed = new ConcurrentHashMap<>();
+
+    /** Creates a catalogue; {@code overrides} has the profile's settings by condition or limit key. */
+    public Catalogue(Collection<CatalogueEntry> entries, Map<String, ThresholdOverride> overrides, Traits traits) {
+        entries.forEach(entry -> this.entries.put(entry.spec().key(), entry));
+        this.conditions = entries.stream().map(CatalogueEntry::spec).toList();
+        this.overrides = Map.copyOf(overrides);
+        this.traits = traits;
+    }
+
+    /** The catalogue that a {@link #thresholds()} map came from; for any other map, the defaults with those overrides. */
+    public static Catalogue of(Map<String, ThresholdOverride> thresholds) {
+        if (thresholds instanceof ThresholdView view) {
+            return view.catalogue();
+        }
+        return thresholds.isEmpty() ? DEFAULT : new Catalogue(DEFAULT.entries.values(), thresholds, Traits.NONE);
+    }
+
+    /**
+     * The profile's settings by condition or limit key. The map refers back to this catalogue, so that callers of
+     * {@link WatchPlan#of(io.quorumwatch.config.ClusterConfig, Set, Map)} also get the profile's rules.
+     */
+    public Map<String, ThresholdOverride> thresholds() {
+        return new ThresholdView();
+    }
+
+    /** All conditions, enabled or not: the built-in ones, then the profile's own. */
+    public List<ConditionSpec> conditions() {
+        return conditions;
+    }
+
+    /** Whether the profile enables the condition. A cluster's configuration can override this. */
+    public boolean enables(ConditionSpec condition) {
+        ThresholdOverride setting = overrides.get(condition.key());
+        return condition instanceof Condition builtIn ? builtIn.isOn(setting) : setting == null || setting.enabled();
+    }
+
+    /** The condition with this key, or null. */
+    public @Nullable ConditionSpec condition(String key) {
+        CatalogueEntry entry = entries.get(key);
+        return entry == null ? null : entry.spec();
+    }
+
+    /** The condition with this key, which must exist. */
+    public ConditionSpec require(String key) {
+        return entry(key).spec();
+    }
+
+    /** The entry with this key, which must exist. */
+    public CatalogueEntry entry(String key) {
+        CatalogueEntry entry = entries.get(key);
+        if (entry == null) {
+            throw new IllegalArgumentException("the profile has no condition '" + key + "'");
+        }
+        return entry;
+    }
+
+    /** The effect of a firing condition; {@code AFFECTED} for an unknown key. */
+    public Availability availability(String key) {
+        return entries.containsKey(key) ? entry(key).availability() : Availability.AFFECTED;
+    }
+
+    /** The declarative rule of a condition, or null. */
+    public @Nullable ThresholdRule rule(String key) {
+        return entries.containsKey(key) ? entry(key).rule() : null;
+    }
+
+    /** The keys of the conditions that a condition can cause. */
+    public List<String> explains(String key) {
+        return entries.containsKey(key) ? entry(key).explains() : List.of();
+    }
+
+    /** The names of the signals that a condition requires. */
+    public List<String> needs(String key) {
+        return entries.containsKey(key) ? entry(key).needs() : List.of();
+    }
+
+    /** The metric families that a signal is read from, preferred first. */
+    public List<String> metrics(String signal) {
+        return traits.metrics().getOrDefault(signal, List.of());
+    }
+
+    /** The keys of the limits that the profile declares in addition to {@link Limit}. */
+    public Set<String> declaredLimits() {
+        return overrides.keySet().stream()
+                .filter(key -> !entries.containsKey(key) && Limit.ofKey(key) == null)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Whether the profile, or one that it extends, lists the capability. */
+    public boolean has(String capability) {
+        return traits.capabilities().contains(capability);
+    }
+
+    /** The system's noun for a generic term, see {@link Terminology#translate}; an unknown term is returned unchanged. */
+    public String term(String term) {
+        return Objects.requireNonNullElse(traits.terminology().translate(term), term);
+    }
+
+    /** The class names of the profile's Java rules. */
+    public List<String> javaRules() {
+        return traits.javaRules();
+    }
+
+    /** The runbook sections of each of the profile's files, base profile first. */
+    public List<ProfileNode> runbook() {
+        return traits.runbook();
+    }
+
+    /** Returns an immutable value derived from this catalogue, computed once per type. The parser must not call this method. */
+    public <T> T parsed(Class<T> type, Function<Catalogue, T> parser) {
+        return type.cast(parsed.computeIfAbsent(type, unused -> parser.apply(this)));
+    }
+
+    private final class ThresholdView extends AbstractMap<String, ThresholdOverride> {
+
+        Catalogue catalogue() {
+            return Catalogue.this;
+        }
+
+        @Override
+        public @Nullable ThresholdOverride get(@Nullable Object key) {
+            return overrides.get(key);
+        }
+
+        @Override
+        public Set<Map.Entry<String, ThresholdOverride>> entrySet() {
+            return overrides.entrySet();
+        }
+    }
+}

@@ -1,0 +1,278 @@
+package io.quorumwatch.catalogue;
+
+import io.quorumwatch.bus.Word;
+import io.quorumwatch.config.ConfigProblem;
+import io.quorumwatch.config.DurationText;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.ProfileFiles;
+import io.quorumwatch.config.ProfileKeys;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/** A value in a profile file, with its file, line and key path. An accessor throws {@link Invalid} if the value has the wrong type. */
+public final class ProfileNode {
+
+    private static final Map<String, Boolean> FLAGS =
+            Map.of("true", true, "on", true, "yes", true, "false", false, "off", false, "no", false);
+    private static final int MAX_LISTED_CHOICES = 30;
+
+    private final String file;
+    private final int line;
+    private final String path;
+    private final @Nullable Node node;
+
+    private ProfileNode(String file, int line, String path, @Nullable Node node) {
+        this.file = file;
+        this.line = line;
+        this.path = path;
+        this.node = node;
+    }
+
+    /** Parses a document; {@code file} is the name shown in errors. */
+    public static ProfileNode parse(String file, String text) {
+        try {
+            return new ProfileNode(file, 1, "", ProfileFiles.compose(file, text));
+        } catch (InvalidConfigException e) {
+            throw new Invalid(e.problems().get(0));
+        }
+    }
+
+    /** Whether the key is missing or has no value. */
+    public boolean isAbsent() {
+        return node == null || node.getTag().equals(Tag.NULL);
+    }
+
+    public boolean isMap() {
+        return node instanceof MappingNode;
+    }
+
+    public boolean isList() {
+        return node instanceof SequenceNode;
+    }
+
+    /** The value of a key, which may be {@linkplain #isAbsent absent}. */
+    public ProfileNode get(String key) {
+        ProfileNode value = entries().get(key);
+        return value != null ? value : new ProfileNode(file, line, pathOf(key), null);
+    }
+
+    public boolean has(String key) {
+        return !get(key).isAbsent();
+    }
+
+    public Set<String> keys() {
+        return entries().keySet();
+    }
+
+    /** The entries of a mapping in file order, with merge keys resolved; empty if the value is absent. */
+    public Map<String, ProfileNode> entries() {
+        Map<String, ProfileNode> entries = new LinkedHashMap<>();
+        if (!isAbsent()) {
+            collect(node, entries, new HashSet<>());
+        }
+        return entries;
+    }
+
+    private void collect(@Nullable Node from, Map<String, ProfileNode> entries, Set<Node> visited) {
+        if (!(from instanceof MappingNode mapping)) {
+            throw invalid("a mapping");
+        }
+        if (!visited.add(mapping)) {
+            return;
+        }
+        Set<String> own = new HashSet<>();
+        List<Node> merged = new ArrayList<>();
+        for (NodeTuple tuple : mapping.getValue()) {
+            int keyLine = lineOf(tuple.getKeyNode());
+            String key = new ProfileNode(file, keyLine, path, tuple.getKeyNode()).text();
+            ProfileNode value = new ProfileNode(file, keyLine, pathOf(key), tuple.getValueNode());
+            if (!own.add(key)) {
+                throw value.invalid("duplicate key", "each key once");
+            } else if (tuple.getKeyNode().getTag().equals(Tag.MERGE)) {
+                merged.addAll(
+                        value.node instanceof SequenceNode list ? list.getValue() : List.of(tuple.getValueNode()));
+            } else {
+                entries.putIfAbsent(key, value);
+            }
+        }
+        merged.forEach(source -> collect(source, entries, visited));
+    }
+
+    /** A view of this mapping with the given keys only. */
+    public ProfileNode select(Collection<String> keys) {
+        if (!(node instanceof MappingNode mapping)) {
+            return this;
+        }
+        List<NodeTuple> selected = mapping.getValue().stream()
+                .filter(tuple -> tuple.getKeyNode() instanceof ScalarNode key && keys.contains(key.getValue()))
+                .toList();
+        return new ProfileNode(file, line, path, new MappingNode(Tag.MAP, selected, mapping.getFlowStyle()));
+    }
+
+    /** The items of a list. A single value counts as a list of one, and an absent value as an empty list. */
+    public List<ProfileNode> items() {
+        if (!(node instanceof SequenceNode sequence)) {
+            return isAbsent() ? List.of() : List.of(this);
+        }
+        List<ProfileNode> items = new ArrayList<>();
+        for (Node item : sequence.getValue()) {
+            items.add(new ProfileNode(file, lineOf(item), path + "[" + items.size() + "]", item));
+        }
+        return items;
+    }
+
+    /** Returns this node after checking that it has at least one item. */
+    public ProfileNode nonEmpty() {
+        if (items().isEmpty()) {
+            throw invalid("missing value", "a list with at least one entry");
+        }
+        return this;
+    }
+
+    public String text() {
+        if (scalar().isBlank()) {
+            throw invalid("text");
+        }
+        return scalar();
+    }
+
+    public @Nullable String optionalText() {
+        return isAbsent() ? null : text();
+    }
+
+    public List<String> texts() {
+        return items().stream().map(ProfileNode::text).toList();
+    }
+
+    /** A number, or a duration as seconds. */
+    public double number() {
+        return require(ProfileKeys.parseThreshold(scalar()), "a number");
+    }
+
+    public long wholeNumber() {
+        return require(scalar().matches("[-+]?\\d{1,18}") ? Long.valueOf(scalar()) : null, "a whole number");
+    }
+
+    /** A boolean; false if absent. */
+    public boolean flag() {
+        return !isAbsent() && require(FLAGS.get(scalar().toLowerCase(Locale.ROOT)), "true, false, on or off");
+    }
+
+    public Duration duration() {
+        return require(DurationText.parse(scalar()), DurationText.ALLOWED);
+    }
+
+    public @Nullable Duration optionalDuration() {
+        return isAbsent() ? null : duration();
+    }
+
+    public <T> T oneOf(Map<String, T> choices) {
+        return Objects.requireNonNull(choices.get(oneOf(choices.keySet(), "name")));
+    }
+
+    /** The text, which must be one of the choices; {@code kind} says in an error what they are. */
+    public String oneOf(Collection<String> choices, String kind) {
+        if (!choices.contains(scalar())) {
+            throw scalar().isEmpty() ? invalid(describe(choices, kind)) : unknown(kind, scalar(), choices);
+        }
+        return scalar();
+    }
+
+    /** The constant with this wire name, or {@code otherwise} if the value is absent. */
+    public <T extends Word> T oneOf(List<T> constants, T otherwise) {
+        return isAbsent() ? otherwise : oneOf(constants.stream().collect(Collectors.toMap(Word::word, each -> each)));
+    }
+
+    /** Rejects any other key in this mapping. */
+    public void allowOnly(String... keys) {
+        List<String> allowed = List.of(keys);
+        entries().forEach((key, value) -> {
+            if (!allowed.contains(key)) {
+                throw value.unknown("key", key, allowed);
+            }
+        });
+    }
+
+    /** An error that quotes this value. */
+    public Invalid invalid(String allowed) {
+        if (isMap() || isList()) {
+            return invalid(isMap() ? "invalid mapping" : "invalid list", allowed);
+        }
+        return invalid(isAbsent() ? "missing value" : quoted(scalar()), allowed);
+    }
+
+    /** An error at this value's position. */
+    public Invalid invalid(String found, String allowed) {
+        return new Invalid(new ConfigProblem(file, line, path, found, allowed, null));
+    }
+
+    /** An error about an unknown name, with a spelling suggestion. */
+    public Invalid unknown(String kind, String name, Collection<String> known) {
+        String found = "unknown " + kind + " " + quoted(name);
+        return new Invalid(
+                new ConfigProblem(file, line, path, found, describe(known, kind), ProfileFiles.suggest(name, known)));
+    }
+
+    private static String describe(Collection<String> choices, String kind) {
+        return choices.isEmpty() || choices.size() > MAX_LISTED_CHOICES
+                ? "a " + kind + " that this profile defines or inherits"
+                : "one of " + String.join(", ", new TreeSet<>(choices));
+    }
+
+    private <T> T require(@Nullable T value, String allowed) {
+        if (value == null) {
+            throw invalid(allowed);
+        }
+        return value;
+    }
+
+    private String scalar() {
+        return !isAbsent() && node instanceof ScalarNode scalar ? scalar.getValue() : "";
+    }
+
+    private String pathOf(String key) {
+        return (path.isEmpty() ? "" : path + ".") + ProfileFiles.printable(key);
+    }
+
+    private static String quoted(String text) {
+        return '"' + ProfileFiles.printable(text) + '"';
+    }
+
+    private static int lineOf(Node node) {
+        return node.getStartMark().getLine() + 1;
+    }
+
+    /** An error in a profile file. */
+    public static final class Invalid extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient ConfigProblem problem;
+
+        private Invalid(ConfigProblem problem) {
+            super(problem.oneLine());
+            this.problem = problem;
+        }
+
+        public ConfigProblem problem() {
+            return problem;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.quorumwatch.profile.definition;
+
+import io.quorumwatch.catalogue.ProfileNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One file in a profile's {@code extends} chain.
+ *
+ * @param name the name of the profile that the file defines
+ * @param included the separate runbook file of a built-in profile
+ */
+public record ProfileLayer(
+        String name, ProfileNode root, @Nullable ProfileNode included) {
+
+    private static final List<String> RUNBOOK_KEYS =
+            List.of("causes", "remedies", "diagnoses", "symptoms", "restart-advice");
+
+    public ProfileLayer {
+        root.allowOnly(
+                "name",
+                "extends",
+                "roles",
+                "poll-every",
+                "pages",
+                "parameters",
+                "deriver",
+                "signals",
+                "group-signals",
+                "links",
+                "identity",
+                "restart",
+                "logs",
+                "log-fields",
+                "capabilities",
+                "terminology",
+                "conditions",
+                "limits",
+                "rules",
+                "java-rules",
+                "causes",
+                "remedies",
+                "diagnoses",
+                "symptoms",
+                "restart-advice");
+    }
+
+    /** A file with its runbook sections inline. */
+    public ProfileLayer(String name, ProfileNode root) {
+        this(name, root, null);
+    }
+
+    /** The inline runbook sections, then the included file. */
+    List<ProfileNode> runbook() {
+        ProfileNode inline = root.select(RUNBOOK_KEYS);
+        return included == null ? List.of(inline) : List.of(inline, included);
+    }
+
+    /** Returns the files that this one extends, base first, followed by this one. {@code resolve} looks up an {@code extends} value. */
+    public List<ProfileLayer> chain(Function<ProfileNode, ProfileLayer> resolve) {
+        List<ProfileLayer> chain = new ArrayList<>(List.of(this));
+        while (chain.get(0).root().has("extends")) {
+            ProfileNode reference = chain.get(0).root().get("extends");
+            ProfileLayer base = resolve.apply(reference);
+            if (chain.stream().anyMatch(layer -> layer.name().equals(base.name()))) {
+                throw reference.invalid("inheritance cycle", "a profile that does not extend this one");
+            }
+            chain.add(0, base);
+        }
+        return chain;
+    }
+}

@@ -1,0 +1,20 @@
+# Conditions for a system with one elected leader, a replicated log and a majority quorum.
+extends: base
+
+conditions:
+  leader-absent: on
+  leader-multiple: on
+  leader-churn: on
+  election-fruitless: on
+  bond-missing: on
+  partition: on
+  bond-flapping: on
+  quorum-lost: on
+  quorum-margin: on
+  history-rewritten: on
+  history-diverging: on
+  member-lagging: on
+  catch-up-stuck: on
+  commit-frozen: on
+  member-hung: on
+  crash-loop: on
