@@ -47,7 +47,7 @@ public final class DirectoryLock implements AutoCloseable {
             }
         }
         if (channel == null) {
-            throw new IOException("another agent writes in " + directory);
+            throw new IOException("another agent has locked " + directory);
         }
         return new DirectoryLock(file, channel);
     }

@@ -79,13 +79,15 @@ record JournalFile(Path path, int number) {
                 if (!isWhole) {
                     return new Content(hash, count, bytes, text.length() > LONGEST_LINE ? "is too long" : null, true);
                 }
-                JournalLine line = JournalLine.parse(utf8(text.substring(0, text.length() - 1)));
+                String decoded = utf8(text.substring(0, text.length() - 1));
+                JournalFormat.check(decoded, path);
+                JournalLine line = JournalLine.parse(decoded);
                 if (line == null) {
-                    return new Content(hash, count, bytes, "is no record", false);
+                    return new Content(hash, count, bytes, "is malformed", false);
                 }
                 String before = count == 0 && hashBefore == null ? JournalRecord.previousOf(line.record()) : hash;
                 if (!line.follows(before)) {
-                    return new Content(hash, count, bytes, "was changed, or one before it was taken out", false);
+                    return new Content(hash, count, bytes, "was modified, or an earlier record was removed", false);
                 }
                 records.accept(line.record());
                 hash = line.hash();

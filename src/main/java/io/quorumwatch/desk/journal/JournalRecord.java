@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.disk.FormatVersion;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,6 +69,7 @@ final class JournalRecord {
         json.put("kind", JOURNAL);
         json.put("at", time(at));
         json.put("event", event);
+        json.put(FormatVersion.FIELD, JournalFormat.VERSION);
         json.put("agent", agent);
         json.put("previous", previous);
         return JsonText.of(json);

@@ -41,7 +41,7 @@ public final class JournalVerifier {
             boolean isLast = file == files.get(files.size() - 1);
             JournalFile.Content content = file.read(hash, record -> {});
             records += content.records();
-            String damage = content.isCutOff() && !isLast ? "is cut off" : content.damage();
+            String damage = content.isCutOff() && !isLast ? "is truncated" : content.damage();
             if (damage != null) {
                 return new Result(files.size(), records, new Damage(file.path(), content.records() + 1, damage), false);
             }

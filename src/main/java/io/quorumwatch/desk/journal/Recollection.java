@@ -3,6 +3,7 @@ package io.quorumwatch.desk.journal;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.disk.FormatVersion;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,15 +39,17 @@ final class Recollection {
     private Untold untold = Untold.NOTHING;
     private Instant until = Instant.MIN;
     private int ignored;
+    private boolean versioned;
 
     /** Takes in one record. One that is not understood is left out: an agent of another version may have written it. */
     void recall(String record) {
         try {
-            Map<String, Object> json = JsonText.read(record);
+            Map<String, Object> json = JsonText.read(versioned ? record : JournalFormat.redactCommands(record));
             switch (JournalRecord.text(json, "kind")) {
                 case JournalRecord.INCIDENT -> hear(JsonForm.read(Incident.class, json));
                 case JournalRecord.STANDING -> hear(JournalRecord.memory(json));
                 case JournalRecord.UNTOLD -> hear(JournalRecord.untold(json));
+                case JournalRecord.JOURNAL -> versioned = json.containsKey(FormatVersion.FIELD);
                 default -> {}
             }
             livedAt(JournalRecord.at(json));

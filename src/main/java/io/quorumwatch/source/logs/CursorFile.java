@@ -1,14 +1,15 @@
 package io.quorumwatch.source.logs;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.disk.DirectoryLock;
-import java.io.ByteArrayOutputStream;
+import io.quorumwatch.disk.FormatVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,6 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +33,12 @@ final class CursorFile implements AutoCloseable {
     /** Thousands of logs. */
     private static final long MOST_BYTES = 16L * 1024 * 1024;
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final int VERSION = 1;
+
+    private static final JsonMapper JSON = new JsonMapper();
+
+    /** Unversioned files have the full gateway URL in the key. */
+    private static final Pattern GATEWAY_URL = Pattern.compile("(?<=, url=)\\S+(?=}$)");
 
     private final Path directory;
     private @Nullable DirectoryLock owned;
@@ -42,26 +50,40 @@ final class CursorFile implements AutoCloseable {
     /** Reads them; none when there is no file. */
     Map<String, String> read() throws IOException {
         Path file = directory.resolve(NAME);
+        JsonNode json = parse(file);
+        FormatVersion.require(json, VERSION, file);
+        if (!json.isObject()) {
+            throw new IOException(file + " is not a JSON object");
+        }
         Map<String, String> cursors = new HashMap<>();
+        for (Map.Entry<String, JsonNode> field : json.properties()) {
+            String log = GATEWAY_URL
+                    .matcher(field.getKey())
+                    .replaceFirst(url -> Matcher.quoteReplacement(Urls.redact(url.group())));
+            if (log.equals(FormatVersion.FIELD)) {
+                continue;
+            }
+            if (!field.getValue().isTextual()) {
+                throw new IOException(file + ": the cursor of " + log + " is not a string");
+            }
+            cursors.put(log, field.getValue().asText());
+        }
+        return cursors;
+    }
+
+    /** Returns a missing node for a corrupt file. */
+    private static JsonNode parse(Path file) throws IOException {
         if (!Files.exists(file)) {
-            return cursors;
+            return JSON.createObjectNode();
         }
         if (Files.size(file) > MOST_BYTES) {
             throw new IOException(file + " is too large");
         }
-        try (JsonParser json = JSON.createParser(Files.readAllBytes(file))) {
-            if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw new IOException(file + " is no JSON object");
-            }
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                String log = json.currentName();
-                if (json.nextToken() != JsonToken.VALUE_STRING) {
-                    throw new IOException(file + ": the cursor of " + log + " is no string");
-                }
-                cursors.put(log, json.getText());
-            }
+        try {
+            return JSON.readTree(Files.readString(file));
+        } catch (JsonProcessingException | CharacterCodingException corrupt) {
+            return JSON.missingNode();
         }
-        return cursors;
     }
 
     /**
@@ -71,20 +93,17 @@ final class CursorFile implements AutoCloseable {
      */
     void write(Map<String, String> cursors) throws IOException {
         if (owned == null) {
+            Path file = directory.resolve(NAME);
+            FormatVersion.require(parse(file), VERSION, file);
             owned = DirectoryLock.take(directory, LOCK);
         }
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(bytes)) {
-            json.writeStartObject();
-            for (Map.Entry<String, String> entry : new TreeMap<>(cursors).entrySet()) {
-                json.writeStringField(entry.getKey(), entry.getValue());
-            }
-            json.writeEndObject();
-        }
+        Map<String, String> fields = new TreeMap<>(cursors);
+        // A string, because releases without a version marker reject other values.
+        fields.put(FormatVersion.FIELD, String.valueOf(VERSION));
         Path next = directory.resolve(NAME + ".new");
         try (FileChannel channel = FileChannel.open(
                 next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            ByteBuffer buffer = ByteBuffer.wrap(bytes.toByteArray());
+            ByteBuffer buffer = ByteBuffer.wrap(JSON.writeValueAsBytes(fields));
             while (buffer.hasRemaining()) {
                 if (channel.write(buffer) < 0) {
                     throw new IOException(next + " cannot be written");

@@ -56,7 +56,7 @@ final class FileTail implements Closeable {
         if (cursor != null) {
             resume = FileCursor.parse(cursor);
             if (resume == null) {
-                gap = "the cursor is damaged; begins at the end";
+                gap = "invalid cursor; reading from the end of the file";
             }
         }
     }
@@ -105,7 +105,7 @@ final class FileTail implements Closeable {
         if (file == null) {
             file = OpenLog.open(disk, path);
             if (cursor.offset() > 0) {
-                gap = "the file that was to be read on is gone; begins with the present one";
+                gap = "the previous log file is gone; reading the current file";
             }
             sayIfHidden();
         }
@@ -124,7 +124,7 @@ final class FileTail implements Closeable {
         } catch (NoSuchFileException notYet) {
             return FileCursor.OF_NO_FILE;
         } catch (IOException unseen) {
-            gap = "where the log ended could not be seen at first; begins at a later end";
+            gap = "the log was unreadable at startup; reading from its current end";
             throw unseen;
         }
     }
@@ -157,7 +157,7 @@ final class FileTail implements Closeable {
 
     private void sayIfHidden() {
         if (rotated.hidden()) {
-            gap = "the log's directory cannot be listed; what only a rotated file holds is lost";
+            gap = "cannot list the log directory; lines in rotated files are skipped";
         }
     }
 

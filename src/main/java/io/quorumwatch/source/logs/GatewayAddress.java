@@ -27,11 +27,12 @@ record GatewayAddress(URI url, String unit) {
 
     /**
      * Everything from the entry of the cursor on, without end; from the first one without a cursor. Nothing is skipped: when nothing
-     * follows the cursor's entry the server does not skip it, and when it is gone it would skip another.
+     * follows the cursor's entry the server does not skip it, and when it is gone it would skip another. The cursor is sent alone
+     * because systemd 256 and later reject a skip without a count.
      */
     RequestOptions follow(@Nullable String cursor, Duration connecting) {
         RequestOptions request = request("follow&", connecting);
-        return cursor == null ? request : request.putHeader("Range", "entries=" + cursor + ":0:");
+        return cursor == null ? request : request.putHeader("Range", "entries=" + cursor);
     }
 
     private RequestOptions request(String mode, Duration connecting) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.logs;
 
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Retry;
@@ -68,7 +69,7 @@ final class GatewayFollower implements LogFollower {
 
     private void askForLast() {
         ask(address.last(CONNECTING), MOST_LAST_BYTES, ANSWERING, LastEntries::new);
-        overdue = () -> lost(LossReason.TIMEOUT, "no answer within " + ANSWERING.toSeconds() + " s");
+        overdue = () -> lost(LossReason.TIMEOUT, "no response within " + ANSWERING.toSeconds() + " s");
     }
 
     private void follow() {
@@ -97,7 +98,7 @@ final class GatewayFollower implements LogFollower {
     private void lost(LossReason reason, String error) {
         deadline.cancel();
         hangUp();
-        state.lost(reason, error);
+        state.lost(reason, Urls.scrub(error, address.url()));
         retry.later();
     }
 

@@ -147,7 +147,7 @@ final class JournalFollower implements LogFollower {
         String complaint = entries.complaint();
         if (complaint != null && complaint.contains("cursor") && entries.cursor() != null) {
             entries.forgetCursor();
-            state.gap("journalctl does not know the cursor; begins with what was written since the start");
+            state.gap("journalctl rejected the cursor; reading entries written since the agent started");
         }
         state.lost(
                 end.started() ? LossReason.PROGRAM_ENDED : LossReason.NO_PROGRAM,

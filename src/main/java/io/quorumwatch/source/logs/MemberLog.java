@@ -7,7 +7,6 @@ import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.time.AgentClock;
 import java.time.Instant;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -42,7 +41,7 @@ final class MemberLog implements LogFollower.Listener {
 
     /** What the log's cursor is kept under: another source of the same member begins anew. */
     static String cursorKey(String watched, String member, LogSource source) {
-        return watched + "/" + member + " " + source.kind() + " " + new TreeMap<>(source.settings());
+        return watched + "/" + member + " " + source.kind() + " " + source.displaySettings();
     }
 
     /** The name in counts: {@code cluster/member}. */

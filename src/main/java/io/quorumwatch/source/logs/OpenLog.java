@@ -34,7 +34,7 @@ final class OpenLog implements Closeable {
         try {
             BasicFileAttributes opened = disk.attributes(path);
             if (!keyOf(opened).equals(keyOf(attributes))) {
-                throw new NoSuchFileException(path.toString(), null, "the name has moved on meanwhile");
+                throw new NoSuchFileException(path.toString(), null, "the file was rotated while it was being opened");
             }
             return new OpenLog(channel, opened);
         } catch (IOException e) {

@@ -138,7 +138,7 @@ public final class PushBody implements AutoCloseable {
             if (wasRead) {
                 promise.complete();
             } else {
-                promise.fail("the cluster is not watched any more");
+                promise.fail("the cluster is no longer monitored");
             }
         });
         if (queued) {

@@ -71,7 +71,7 @@ class GatewayFollowerVertxTest {
                 .containsIgnoringCase("range: entries=:-1:2\r\n");
         assertThat(gateway.requests().get(1))
                 .startsWith("GET /entries?follow&_SYSTEMD_UNIT=zip%40acme.service ")
-                .containsIgnoringCase("range: entries=c2:0:\r\n");
+                .containsIgnoringCase("range: entries=c2\r\n");
     }
 
     @Test
@@ -84,7 +84,7 @@ class GatewayFollowerVertxTest {
             assertThat(following.waiting()).isZero();
         }
         assertThat(gateway.requests().get(1)).doesNotContainIgnoringCase("range:");
-        assertThat(gateway.requests().get(gateway.requests().size() - 1)).contains("entries=c1:0:");
+        assertThat(gateway.requests().get(gateway.requests().size() - 1)).contains("entries=c1\r\n");
     }
 
     @Test

@@ -28,7 +28,7 @@ class RefusedFileTailTest extends TailedLog {
         rename(0, 1);
         write("two\n");
         assertThat(read()).containsExactly("one", "two");
-        assertThat(gap).contains("cannot be listed");
+        assertThat(gap).contains("cannot list");
     }
 
     @Test
@@ -46,7 +46,7 @@ class RefusedFileTailTest extends TailedLog {
         write("two\n");
         restart();
         assertThat(read()).containsExactly("two");
-        assertThat(gap).contains("cannot be listed");
+        assertThat(gap).contains("cannot list");
     }
 
     @Test
@@ -56,7 +56,7 @@ class RefusedFileTailTest extends TailedLog {
         Files.writeString(log, "");
         write("two\n");
         assertThat(read()).containsExactly("two");
-        assertThat(gap).contains("cannot be listed");
+        assertThat(gap).contains("cannot list");
     }
 
     @Test
@@ -137,7 +137,7 @@ class RefusedFileTailTest extends TailedLog {
         write("one\n");
         disk.refusesToLook = false;
         assertThat(read()).isEmpty();
-        assertThat(gap).contains("could not be seen");
+        assertThat(gap).contains("unreadable at startup");
         write("two\n");
         assertThat(read()).containsExactly("two");
     }

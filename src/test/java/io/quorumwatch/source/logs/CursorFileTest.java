@@ -1,0 +1,44 @@
+package io.quorumwatch.source.logs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorumwatch.config.MemberConfig.LogSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CursorFileTest {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void anUnversionedFileKeepsItsCursorsAndLosesItsUrlSecrets() throws IOException {
+        String url = "http://a/entries?key=hunter2";
+        Path path = Files.writeString(
+                directory.resolve("cursors.json"), "{\"kv/m gateway {unit=u, url=" + url + "}\":\"c1\"}");
+        String key = MemberLog.cursorKey("kv", "m", new LogSource("gateway", Map.of("unit", "u", "url", url)));
+
+        try (CursorFile file = new CursorFile(directory)) {
+            file.write(file.read());
+            assertThat(file.read()).isEqualTo(Map.of(key, "c1"));
+        }
+        assertThat(path).content().contains("\"format_version\":\"1\"").doesNotContain("hunter2");
+    }
+
+    @Test
+    void aNewerFileIsRejectedAndNeverOverwritten() throws IOException {
+        String newer = "{\"cursors\":[],\"format_version\":2}";
+        Path path = Files.writeString(directory.resolve("cursors.json"), newer);
+
+        try (CursorFile file = new CursorFile(directory)) {
+            assertThatThrownBy(file::read).hasMessageContaining("has format version 2");
+            assertThatThrownBy(() -> file.write(Map.of("log", "c1"))).hasMessageContaining("has format version 2");
+        }
+        assertThat(path).hasContent(newer);
+    }
+}
