@@ -2,6 +2,7 @@ package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.cli.console.Colour;
+import io.quorumwatch.cli.console.Counted;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +41,11 @@ final class ClusterText {
     private void line(JsonNode cluster) {
         JsonNode members = cluster.path("members");
         List<String> facts = new ArrayList<>();
-        facts.add(members.path("up").asInt() + " of " + members.path("total").asInt() + " members answer");
+        facts.add(members.path("up").asInt() + " of " + members.path("total").asInt() + " members up");
         List<String> leaders = new ArrayList<>();
         cluster.path("leaders").forEach(leader -> leaders.add(leader.asText()));
         if (!leaders.isEmpty()) {
-            facts.add(String.join(" and ", leaders) + (leaders.size() == 1 ? " leads" : " lead"));
+            facts.add((leaders.size() == 1 ? "leader " : "leaders ") + String.join(" and ", leaders));
         }
         if (cluster.path("failure_tolerance").isNumber()) {
             facts.add(margin(cluster));
@@ -55,10 +56,10 @@ final class ClusterText {
 
     private static String margin(JsonNode cluster) {
         if (cluster.path("quorum_lost").asBoolean()) {
-            return "no majority is connected";
+            return "quorum lost";
         }
         int tolerance = cluster.path("failure_tolerance").asInt();
-        return (tolerance == 0 ? "no" : tolerance) + " more may fail";
+        return tolerance == 0 ? "one more failure will lose quorum" : "tolerates " + Counted.of(tolerance, "failure");
     }
 
     private static String status(JsonNode cluster) {

@@ -3,6 +3,7 @@ package io.quorumwatch.cli;
 import io.quorumwatch.cli.console.Complaints;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
+import io.quorumwatch.config.Urls;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -46,7 +47,7 @@ final class CommandTree {
     }
 
     private CommandTree configured() {
-        top.setOut(console.out());
+        top.setOut(console.styledOut());
         top.setErr(console.err());
         // An argument that begins with @ is that argument, not a file with more of them.
         top.setExpandAtFiles(false);
@@ -67,6 +68,6 @@ final class CommandTree {
         }
         String command = mistake.getCommandLine().getCommandSpec().qualifiedName();
         message.append("; see ").append(command).append(" --help");
-        return new Complaints(console).say(message.toString(), ExitCode.USAGE);
+        return new Complaints(console).say(Urls.redactAll(message.toString()), ExitCode.USAGE);
     }
 }

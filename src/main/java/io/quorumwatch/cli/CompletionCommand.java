@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 
 /** {@code completion}: prints the completion script. */
 @Command(
-        description = "Prints a script that completes commands and options in bash and zsh.",
+        description = "Print a completion script for bash and zsh.",
         footer = {
             "",
             "In bash: source <(quorumwatch completion). In zsh first: autoload -U bashcompinit && bashcompinit."

@@ -7,6 +7,7 @@ import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
+import io.quorumwatch.cli.console.TerminalText;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -15,11 +16,14 @@ import picocli.CommandLine.Parameters;
 
 /** {@code explain}: why an incident is there, with the evidence for and against each cause, and what to do next. */
 @Command(
-        description =
-                "Explains an incident: its causes with the evidence for and against, its timeline, the next step.",
+        description = "Explain an incident: timeline, likely causes, evidence and next steps.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {ExitCode.OK_HELP, "1:No agent answers, or it knows no such incident", ExitCode.USAGE_HELP})
+        exitCodeList = {
+            ExitCode.OK_HELP,
+            "1:The agent is unreachable, or the incident was not found",
+            ExitCode.USAGE_HELP
+        })
 final class ExplainCommand implements Callable<Integer> {
 
     private final Console console;
@@ -27,8 +31,7 @@ final class ExplainCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "INCIDENT",
-            description =
-                    "The incident's id, or the name of a cluster with an open incident; default: all that are open")
+            description = "Incident ID or cluster name; default: all open incidents")
     private @Nullable String incident;
 
     @Mixin
@@ -57,10 +60,9 @@ final class ExplainCommand implements Callable<Integer> {
             }
         }
         if (!found && wanted != null) {
-            throw CommandFailure.failed("the agent knows no incident '" + wanted
-                    + "', and no cluster of that name with an open" + " one; known are: " + known(incidents));
+            throw CommandFailure.failed("no incident matches '" + wanted + "'; known incidents: " + known(incidents));
         } else if (!found && !format.isJson()) {
-            console.out().println("No incident is open.");
+            console.out().println("No open incidents.");
         }
         return ExitCode.OK;
     }
@@ -85,7 +87,7 @@ final class ExplainCommand implements Callable<Integer> {
         if (format.isJson()) {
             console.out().println(incident);
         } else {
-            new IncidentText(console.out(), Colour.ofProcess()).whole(incident);
+            new IncidentText(console.styledOut(), Colour.ofProcess()).whole(TerminalText.escape(incident));
         }
     }
 }

@@ -58,7 +58,7 @@ record Findings(List<JsonNode> standing, List<JsonNode> over) {
             return "";
         }
         int unnamed = subjects.size() - MOST_NAMED;
-        return " of " + subjects.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
+        return " on " + subjects.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
                 + (unnamed > 0 ? " and " + unnamed + " more" : "");
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 final class IncidentText {
 
     /** An incident stays open for a while when nothing fires, lest one fault becomes two. */
-    private static final String NOTHING = "nothing at present";
+    private static final String NOTHING = "no active conditions";
 
     private final PrintWriter out;
     private final Colour colour;
@@ -34,7 +34,7 @@ final class IncidentText {
         out.println("    cause: " + called(cause) + (isUnknown(cause) ? "" : " (" + likelihood(cause) + ")"));
         out.println("    next:  " + cause.path("next").asText());
         if (!findings.over().isEmpty()) {
-            out.println("    over:  " + Findings.inShort(findings.over()));
+            out.println("    resolved: " + Findings.inShort(findings.over()));
         }
     }
 
@@ -57,7 +57,7 @@ final class IncidentText {
         out.println();
         Findings findings = Findings.of(incident);
         if (resolved.isNull()) {
-            out.println("what is wrong, in the order of time");
+            out.println("active conditions, oldest first");
             timeline(findings.standing(), colour::of);
             if (findings.standing().isEmpty()) {
                 out.println("  " + NOTHING);
@@ -65,7 +65,7 @@ final class IncidentText {
             out.println();
         }
         if (!findings.over().isEmpty()) {
-            out.println("what is over, in the order of time");
+            out.println("resolved conditions, oldest first");
             timeline(findings.over(), severity -> severity.toUpperCase(Locale.ROOT));
             out.println();
         }
@@ -85,7 +85,7 @@ final class IncidentText {
         for (JsonNode finding : Findings.byTime(findings)) {
             String subject = finding.path("subject").isNull()
                     ? ""
-                    : " of " + finding.path("subject").asText();
+                    : " on " + finding.path("subject").asText();
             out.println("  " + Findings.since(finding) + "  "
                     + severity.apply(finding.path("severity").asText()) + "  "
                     + finding.path("condition").asText() + subject + meaning(finding)
@@ -101,8 +101,8 @@ final class IncidentText {
     private static String heldBack(String by) {
         return switch (by) {
             case "" -> "";
-            case "planned-work" -> " (part of declared work: nobody is told)";
-            default -> " (its page is held back by " + by + ")";
+            case "planned-work" -> " (silenced by a maintenance window)";
+            default -> " (inhibited by " + by + ")";
         };
     }
 
@@ -123,7 +123,7 @@ final class IncidentText {
         if (subjects.isEmpty()) {
             return name;
         }
-        return isUnknown(cause) ? name + ", look at " + whom + " first" : name + " of " + whom;
+        return isUnknown(cause) ? name + ", check " + whom + " first" : name + " on " + whom;
     }
 
     private static boolean isUnknown(JsonNode cause) {

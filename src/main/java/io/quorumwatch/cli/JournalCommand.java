@@ -9,6 +9,7 @@ import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.desk.journal.JournalVerifier;
 import io.quorumwatch.desk.journal.JournalVerifier.Damage;
 import io.quorumwatch.desk.journal.JournalVerifier.Result;
+import io.quorumwatch.disk.DiskTrouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code journal}: what can be done with the journal in which the agent keeps what must survive a restart. */
 @Command(
-        description = "Checks the journal in which the agent keeps what must survive a restart.",
-        exitCodeList = {ExitCode.OK_HELP, "1:A record is damaged, or there is no journal", ExitCode.USAGE_HELP})
+        description = "Check the journal, which persists conditions and incidents across restarts.",
+        exitCodeList = {ExitCode.OK_HELP, "1:The journal is corrupt, unreadable or missing", ExitCode.USAGE_HELP})
 final class JournalCommand extends CommandGroup {
 
     private final Console console;
@@ -33,8 +34,8 @@ final class JournalCommand extends CommandGroup {
     @Command(
             name = "verify",
             description =
-                    "Says whether every record is as it was written, and names the first that is not. Records that were taken off the end are not missed.",
-            exitCodeList = {ExitCode.OK_HELP, "1:A record is damaged, or there is no journal", ExitCode.USAGE_HELP})
+                    "Verify the hash chain and report the first corrupt record. Does not detect records removed from the end.",
+            exitCodeList = {ExitCode.OK_HELP, "1:The journal is corrupt, unreadable or missing", ExitCode.USAGE_HELP})
     int verify(
             @Parameters(
                             arity = "0..1",
@@ -42,13 +43,16 @@ final class JournalCommand extends CommandGroup {
                             description = "The agent's journal-directory; default: var/journal",
                             defaultValue = "var/journal")
                     Path directory,
-            @Mixin OutputFormat format)
-            throws IOException {
-        Result result =
-                Files.isDirectory(directory) ? JournalVerifier.verify(directory) : new Result(0, 0, null, false);
+            @Mixin OutputFormat format) {
+        Result result;
+        try {
+            result = Files.isDirectory(directory) ? JournalVerifier.verify(directory) : new Result(0, 0, null, false);
+        } catch (IOException e) {
+            throw CommandFailure.failed("cannot read the journal: " + DiskTrouble.of(e));
+        }
         if (result.files() == 0) {
-            throw CommandFailure.failed("there is no journal in " + directory
-                    + "; the configuration's agent.journal-directory says where it is, and 'check' shows that");
+            throw CommandFailure.failed("no journal found in " + directory
+                    + "; 'quorumwatch check' prints the configured agent.journal-directory");
         }
         if (format.isJson()) {
             new JsonLines(console.out()).write(json(result));
@@ -62,11 +66,11 @@ final class JournalCommand extends CommandGroup {
         Damage damage = result.damage();
         if (damage != null) {
             return damage.file() + ":" + damage.line() + ": the record " + damage.what() + "; the "
-                    + Counted.of(result.records(), "record") + " before it are as they were written";
+                    + Counted.of(result.records(), "record") + " before it passed verification";
         }
         return Counted.of(result.records(), "record") + " in " + Counted.of(result.files(), "file")
-                + ", all as they were written"
-                + (result.isCutOff() ? "; the last line is not finished, which the next start of the agent mends" : "");
+                + ", all intact"
+                + (result.isCutOff() ? "; the last line is incomplete and will be removed when the agent starts" : "");
     }
 
     private static Map<String, Object> json(Result result) {

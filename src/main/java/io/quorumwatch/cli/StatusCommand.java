@@ -12,6 +12,7 @@ import io.quorumwatch.cli.console.Complaints;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
+import io.quorumwatch.cli.console.TerminalText;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
@@ -40,14 +41,14 @@ import picocli.CommandLine.Option;
  * long as first looks and short holds take.
  */
 @Command(
-        description = "Says how the clusters are: asks a running agent, or watches for a few seconds by itself.",
+        description = "Show cluster health from a running agent, or monitor briefly with --config.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:Everything is healthy",
-            "1:Something warns",
-            "2:Something is critical; also a mistake on the command line",
-            "3:It cannot be told"
+            "0:Healthy",
+            "1:Warning",
+            "2:A cluster is not ready or a condition is paging; also invalid usage",
+            "3:Status unknown"
         })
 final class StatusCommand implements Callable<Integer> {
 
@@ -68,10 +69,10 @@ final class StatusCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Watches what this configuration names, for a few seconds")
+            description = "Monitor the configured clusters for a few seconds instead of querying an agent")
     private @Nullable Path file;
 
-    @Option(names = "--watch", description = "Says it again every 2 s until it is stopped; only of a running agent")
+    @Option(names = "--watch", description = "Refresh every 2 s. Requires a running agent.")
     private boolean watch;
 
     @Mixin
@@ -86,15 +87,14 @@ final class StatusCommand implements Callable<Integer> {
     public Integer call() throws InvalidConfigException, InterruptedException {
         Path config = file;
         if (config != null && agent.given()) {
-            throw CommandFailure.usage(
-                    "--config watches by itself, --url and --ca-file are for a running agent: take one or the other");
+            throw CommandFailure.usage("--config cannot be combined with --url or --ca-file");
         }
         if (config == null) {
             return watch ? again() : report(agent);
         }
         if (watch) {
             throw CommandFailure.usage(
-                    "--config and --watch: to watch on, start an agent with: quorumwatch run --config FILE");
+                    "--watch requires a running agent; start one with: quorumwatch run --config FILE");
         }
         AgentConfig loaded = ConfigLoader.load(config, vocabulary.get());
         List<String> clusters =
@@ -148,7 +148,7 @@ final class StatusCommand implements Callable<Integer> {
         if (format.isJson()) {
             console.out().println(health);
         } else {
-            text(health, incidents, clusters);
+            text(TerminalText.escape(health), TerminalText.escape(incidents), TerminalText.escape(clusters));
         }
         return console.out().checkError() ? UNKNOWN : code(health);
     }
@@ -158,10 +158,10 @@ final class StatusCommand implements Callable<Integer> {
         if (watch && LogFormat.onTerminal()) {
             console.out().print(FROM_THE_TOP);
         }
-        console.out()
+        console.styledOut()
                 .println(colour.of(health.path("status").asText()) + "  at "
                         + health.path("generated_at").asText());
-        IncidentText text = new IncidentText(console.out(), colour);
+        IncidentText text = new IncidentText(console.styledOut(), colour);
         Set<String> told = new HashSet<>();
         incidents.forEach(incident -> {
             if (incident.path("resolved_at").isNull()) {
@@ -180,13 +180,13 @@ final class StatusCommand implements Callable<Integer> {
             // What an incident has said is not said again, with the later time at which it began to count.
             if (!each.path("status").asText().equals("ready")
                     && !told.contains(watched + " " + each.path("reason").asText())) {
-                console.out()
+                console.styledOut()
                         .println("  " + colour.of(each.path("status").asText()) + "  " + component.getKey() + "  "
                                 + each.path("reason").asText() + "  since "
                                 + each.path("since").asText());
             }
         });
-        new ClusterText(console.out(), colour).all(clusters);
+        new ClusterText(console.styledOut(), colour).all(clusters);
     }
 
     /** Healthy, warning, critical, or unknown: when all that is wrong is that something cannot be seen. */

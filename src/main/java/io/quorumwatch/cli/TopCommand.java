@@ -15,8 +15,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = ProgramVersion.class,
         synopsisSubcommandLabel = "COMMAND",
-        description =
-                "Watches committees and Raft-like clusters: whether each is healthy, why not, and what to do next.",
+        description = "Monitor Raft-like clusters: health, likely causes and next steps.",
         commandListHeading = "%nCommands (each has its own --help):%n",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {ExitCode.OK_HELP, ExitCode.FAILED_HELP, ExitCode.USAGE_HELP, ExitCode.FAULT_HELP})

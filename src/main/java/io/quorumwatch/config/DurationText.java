@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class DurationText {
 
     /** What is allowed, for messages. */
-    public static final String ALLOWED = "a duration in whole ms, s, m, h or d, such as 500ms or 1m30s";
+    public static final String ALLOWED = "a duration with a unit (whole ms, s, m, h or d), such as 500ms or 1m30s";
 
     /** Long enough for every hold and deadline, short enough that sums of a few never overflow in nanoseconds. */
     static final Duration LONGEST = Duration.ofDays(3650);

@@ -97,10 +97,7 @@ class CliTest {
         Ended ended = cli.run(command);
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAULT);
-        assertThat(ended.errLines())
-                .singleElement()
-                .asString()
-                .contains("fault of the program", "QUORUMWATCH_STACKTRACE=1");
+        assertThat(ended.errLines()).singleElement().asString().contains("internal error", "QUORUMWATCH_STACKTRACE=1");
     }
 
     @Test
@@ -168,8 +165,7 @@ class CliTest {
         Ended ended = new CliHarness(new FullWriter()).with("greet", Greet::new).run("greet", "--name", "world");
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines())
-                .containsExactly("quorumwatch: standard output is closed or full; give it a reader or room");
+        assertThat(ended.errLines()).containsExactly("quorumwatch: cannot write to standard output: closed or full");
     }
 
     @Test

@@ -29,13 +29,13 @@ class ExplainCommandTest {
                   severity  PAGE
                   opened    2026-05-01T12:00:35.000Z, still open
 
-                what is wrong, in the order of time
+                active conditions, oldest first
                   2026-05-01T12:00:55.000Z  PAGE  round-stall: no round was finalized in time
 
-                what is over, in the order of time
-                  2026-05-01T12:00:32.000Z  WARNING  member-down of m2: a member does not answer
+                resolved conditions, oldest first
+                  2026-05-01T12:00:32.000Z  WARNING  member-down on m2: a member does not answer
 
-                1. member-stopped of m2, m3  very likely
+                1. member-stopped on m2, m3  very likely
                    for      m2 refuses
                             m2 was running before
                    against  m1 has bonds
@@ -50,11 +50,11 @@ class ExplainCommandTest {
     void anIncidentInWhichNothingFiresAnyMoreSaysSo() {
         agent.says("/api/v1/incidents", 200, openWith(finding("member-down", "m2", "12:00:32", false)));
         assertThat(cli.run("explain", "--url", agent.url()).out()).containsIgnoringNewLines("""
-                what is wrong, in the order of time
-                  nothing at present
+                active conditions, oldest first
+                  no active conditions
 
-                what is over, in the order of time
-                  2026-05-01T12:00:32.000Z  WARNING  member-down of m2: a member does not answer
+                resolved conditions, oldest first
+                  2026-05-01T12:00:32.000Z  WARNING  member-down on m2: a member does not answer
                 """);
     }
 
@@ -63,13 +63,13 @@ class ExplainCommandTest {
         JsonObject incident = new JsonObject(AgentAnswers.OPEN);
         incident.getJsonArray("causes").getJsonObject(0).put("cause", "unknown");
         agent.says("/api/v1/incidents", 200, "{\"incidents\":[" + incident + "]}");
-        assertThat(cli.run("explain", "--url", agent.url()).outLines()).contains("1. unknown, look at m2, m3 first");
+        assertThat(cli.run("explain", "--url", agent.url()).outLines()).contains("1. unknown, check m2, m3 first");
     }
 
     @Test
     void nothingIsWrongInAnIncidentThatIsResolved() {
         Ended ended = cli.run("explain", "lab-20260430T080000.000Z", "--url", agent.url());
-        assertThat(ended.out()).contains("what is over, in the order of time").doesNotContain("what is wrong");
+        assertThat(ended.out()).contains("resolved conditions, oldest first").doesNotContain("what is wrong");
     }
 
     @Test
@@ -108,7 +108,7 @@ class ExplainCommandTest {
     @Test
     void whereNothingIsOpenItSaysSoToPeopleAndNothingToPrograms() {
         agent.says("/api/v1/incidents", 200, "{\"incidents\":[" + AgentAnswers.OVER + "]}");
-        assertThat(cli.run("explain", "--url", agent.url()).outLines()).containsExactly("No incident is open.");
+        assertThat(cli.run("explain", "--url", agent.url()).outLines()).containsExactly("No open incidents.");
         Ended json = cli.run("explain", "--format=json", "--url", agent.url());
         assertThat(json.out()).isEmpty();
         assertThat(json.code()).isZero();

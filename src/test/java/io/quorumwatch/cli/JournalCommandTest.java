@@ -40,7 +40,7 @@ class JournalCommandTest {
     void aJournalAsItWasWrittenIsSaidToBe() {
         Ended ended = verify();
         assertThat(ended.code()).isEqualTo(ExitCode.OK);
-        assertThat(ended.outLines()).singleElement().asString().contains("records in 1 file, all as they were written");
+        assertThat(ended.outLines()).singleElement().asString().contains("records in 1 file, all intact");
     }
 
     @Test
@@ -51,7 +51,7 @@ class JournalCommandTest {
         assertThat(ended.outLines())
                 .singleElement()
                 .asString()
-                .startsWith(file + ":4: the record was changed, or one before it was taken out");
+                .startsWith(file + ":4: the record was modified, or an earlier record was removed");
         assertThat(verify("--format", "json").out()).contains("\"damaged\":true", "\"line\":4");
     }
 
@@ -60,7 +60,7 @@ class JournalCommandTest {
         Files.delete(file);
         Ended ended = verify();
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines()).singleElement().asString().contains("there is no journal in", "journal-directory");
+        assertThat(ended.errLines()).singleElement().asString().contains("no journal found in", "journal-directory");
     }
 
     @Test

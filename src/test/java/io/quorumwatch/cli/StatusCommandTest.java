@@ -54,9 +54,9 @@ class StatusCommandTest {
                 .containsExactly(
                         "NOT READY  at 2026-05-01T12:01:00.000Z",
                         "PAGE  acme  round-stall  since 2026-05-01T12:00:55.000Z  [acme-20260501T120035.000Z]",
-                        "    cause: member-stopped of m2, m3 (very likely)",
+                        "    cause: member-stopped on m2, m3 (very likely)",
                         "    next:  start m2",
-                        "    over:  member-down of m2",
+                        "    resolved: member-down on m2",
                         "  AFFECTED  acme/bond  partition  since 2026-05-01T12:00:00.000Z",
                         "  NOT READY  lab/round  round-stall  since 2026-05-01T12:00:00.000Z");
         assertThat(ended.code()).isEqualTo(2);
@@ -75,8 +75,8 @@ class StatusCommandTest {
                                 finding("member-down", "m3", "12:02:00", true)));
         assertThat(ask().outLines())
                 .contains(
-                        "PAGE  acme  member-down of m3, m4  since 2026-05-01T12:02:00.000Z  [acme-20260501T120035.000Z]",
-                        "    over:  round-stall; member-down of m2");
+                        "PAGE  acme  member-down on m3, m4  since 2026-05-01T12:02:00.000Z  [acme-20260501T120035.000Z]",
+                        "    resolved: round-stall; member-down on m2");
     }
 
     @Test
@@ -85,7 +85,8 @@ class StatusCommandTest {
                 .says("/api/v1/incidents", 200, openWith(finding("member-down", "m2", "12:00:32", false)));
         assertThat(ask().outLines())
                 .contains(
-                        "PAGE  acme  nothing at present  [acme-20260501T120035.000Z]", "    over:  member-down of m2");
+                        "PAGE  acme  no active conditions  [acme-20260501T120035.000Z]",
+                        "    resolved: member-down on m2");
     }
 
     @Test
@@ -96,7 +97,7 @@ class StatusCommandTest {
         agent.says("/health", 200, health("affected", "acme/member affected member-down"))
                 .says("/api/v1/incidents", 200, openWith(findings));
         assertThat(ask().out())
-                .contains("  member-down of m1, m2, m3, m4, m5 and 2 more  since ")
+                .contains("  member-down on m1, m2, m3, m4, m5 and 2 more  since ")
                 .doesNotContain("over:");
     }
 
@@ -116,10 +117,10 @@ class StatusCommandTest {
         assertThat(ended.outLines())
                 .containsExactly(
                         "READY  at 2026-05-01T12:01:00.000Z",
-                        "  READY  acme  4 of 4 members answer, m1 leads, 1 more may fail",
-                        "  AFFECTED  lab  2 of 4 members answer, n1 and n2 lead, no more may fail",
-                        "  NOT READY  kv  1 of 4 members answer, no majority is connected",
-                        "  READY  era  1 of 4 members answer");
+                        "  READY  acme  4 of 4 members up, leader m1, tolerates 1 failure",
+                        "  AFFECTED  lab  2 of 4 members up, leaders n1 and n2, one more failure will lose quorum",
+                        "  NOT READY  kv  1 of 4 members up, quorum lost",
+                        "  READY  era  1 of 4 members up");
         assertThat(ended.code()).isZero();
     }
 
@@ -132,7 +133,7 @@ class StatusCommandTest {
         assertThat(ask().outLines())
                 .containsExactly(
                         "READY  at 2026-05-01T12:01:00.000Z",
-                        "  NOT READY  c7  4 of 4 members answer",
+                        "  NOT READY  c7  4 of 4 members up",
                         "  READY  20 other clusters");
     }
 
@@ -266,7 +267,7 @@ class StatusCommandTest {
                 .with("status", console -> new StatusCommand(console, TestVocabulary::new));
         Ended ended = unread.run("status", "--watch", "--url", agent.url());
         assertThat(ended.code()).isEqualTo(3);
-        assertThat(ended.errLines()).singleElement().asString().contains("standard output is closed or full");
+        assertThat(ended.errLines()).singleElement().asString().contains("standard output: closed or full");
     }
 
     @Test

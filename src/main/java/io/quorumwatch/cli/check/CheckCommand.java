@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code check}: reads a configuration as {@code run} would, and says what it understood or what is wrong. */
-@Command(description = "Checks a configuration and prints what was understood, or every problem with its line.")
+@Command(description = "Validate a configuration file and print the effective settings.")
 class CheckCommand implements Callable<Integer> {
 
     private final Console console;

@@ -10,6 +10,7 @@ import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ListenAddress;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.WebConfig;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -38,16 +39,23 @@ final class ConfigJson implements ConfigReport {
         Path journal = config.agent().journalDirectory();
         agent.put("journal_directory", journal == null ? null : journal.toString());
         agent.put(
-                "listen", new ListenAddress(config.http().host(), config.http().port()).toString());
+                "listen",
+                config.http().enabled()
+                        ? new ListenAddress(config.http().host(), config.http().port()).toString()
+                        : "none");
+        agent.put("max_members", config.agent().maxMembers());
         agent.put("tls", web != null && web.tls() != null);
         agent.put(
                 "users",
                 web == null ? List.of() : web.users().keySet().stream().sorted().toList());
-        agent.put("alertmanagers", config.notification().alertmanagers());
+        agent.put(
+                "alertmanagers",
+                config.notification().alertmanagers().stream().map(Urls::redact).toList());
         agent.put(
                 "webhooks",
                 config.notification().webhooks().stream()
                         .map(AgentConfig.Webhook::url)
+                        .map(Urls::redact)
                         .toList());
         agent.put(
                 "maintenance",
@@ -108,6 +116,7 @@ final class ConfigJson implements ConfigReport {
         line.put("poll_every", DurationText.format(cluster.pollEvery()));
         line.put("scrape_timeout", DurationText.format(cluster.scrapeTimeout()));
         line.put("critical", cluster.critical());
+        line.put("options", ConfigWords.options(cluster.options()));
         Map<String, String> parameters = new TreeMap<>();
         cluster.parameters().values().forEach((name, value) -> parameters.put(name, ConfigWords.value(value)));
         line.put("parameters", parameters);
@@ -124,7 +133,7 @@ final class ConfigJson implements ConfigReport {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("member", member.name());
         object.put("role", member.role());
-        object.put("metrics", member.metrics() == null ? null : member.metrics().toString());
+        object.put("metrics", member.displayUrl());
         object.put("logs", member.logs() == null ? null : ConfigWords.logs(member.logs()));
         return object;
     }

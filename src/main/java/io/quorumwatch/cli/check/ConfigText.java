@@ -10,6 +10,7 @@ import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ListenAddress;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.WebConfig;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -40,13 +41,12 @@ final class ConfigText implements ConfigReport {
         out.printf("%nagent %s%n", config.agent().id());
         Path journal = config.agent().journalDirectory();
         out.printf("  journal   %s%n", journal == null ? "none" : journal);
-        out.printf(
-                "  listens   %s, %s%n",
-                new ListenAddress(config.http().host(), config.http().port()), access(web));
+        out.printf("  listen    %s%n", listen(config.http(), web));
         List<String> told = new ArrayList<>(config.notification().alertmanagers());
         config.notification().webhooks().forEach(webhook -> told.add(webhook.url()));
-        out.printf("  tells     %s%n", told.isEmpty() ? "nobody" : String.join(", ", told));
-        config.maintenance().forEach(work -> out.printf("  work      %s%n", ConfigWords.work(work)));
+        told.replaceAll(Urls::redact);
+        out.printf("  notify    %s%n", told.isEmpty() ? "none" : String.join(", ", told));
+        config.maintenance().forEach(work -> out.printf("  maintenance %s%n", ConfigWords.work(work)));
         config.clusters().forEach(this::cluster);
     }
 
@@ -63,14 +63,14 @@ final class ConfigText implements ConfigReport {
     @Override
     public void discovered(String watched, int members, List<String> problems) {
         out.printf("%n%s: %s discovered%n", watched, Counted.of(members, "member"));
-        problems.forEach(problem -> out.println("  not used " + problem));
+        problems.forEach(problem -> out.println("  problem: " + problem));
         out.flush();
     }
 
     @Override
     public void looked(TargetLook look) {
         String failure = look.failure() == null
-                ? "answers"
+                ? "responded"
                 : look.error() == null ? look.failure() : look.failure() + " (" + look.error() + ")";
         out.printf(
                 "%n%s/%s: %s after %d ms%n",
@@ -81,12 +81,13 @@ final class ConfigText implements ConfigReport {
 
     private void cluster(ClusterConfig cluster) {
         out.printf(
-                "%n%s, profile %s: a look every %s, of at most %s%s%n",
+                "%n%s, profile %s: scrape interval %s, timeout %s%s%n",
                 cluster.name(),
                 cluster.profile(),
                 DurationText.format(cluster.pollEvery()),
                 DurationText.format(cluster.scrapeTimeout()),
                 cluster.critical() ? "" : ", not critical");
+        ConfigWords.options(cluster.options()).forEach((key, value) -> out.printf("  option    %s: %s%n", key, value));
         Set<String> defaults = ConfigWords.defaults(cluster, vocabulary);
         cluster.parameters()
                 .values()
@@ -98,22 +99,30 @@ final class ConfigText implements ConfigReport {
                 .forEach(threshold -> out.printf(
                         "  threshold %s: %s%n", threshold.getKey(), ConfigWords.threshold(threshold.getValue())));
         cluster.members().forEach(this::member);
-        ConfigWords.discovery(cluster.discover()).forEach(source -> out.printf("  discovers %s%n", source));
+        ConfigWords.discovery(cluster.discover()).forEach(source -> out.printf("  discovery %s%n", source));
     }
 
     private void member(MemberConfig member) {
         String logs = member.logs() == null ? "" : ", logs: " + ConfigWords.logs(member.logs());
-        Object metrics = member.metrics() == null ? "no metrics page" : member.metrics();
+        Object metrics = member.metrics() == null ? "no metrics URL" : Urls.redact(member.metrics());
         out.printf("  member    %s, %s, %s%s%n", member.name(), member.role(), metrics, logs);
+    }
+
+    private static String listen(AgentConfig.HttpSettings http, @Nullable WebConfig web) {
+        if (!http.enabled()) {
+            return "none (HTTP server disabled)";
+        }
+        boolean loopback = http.host().matches("127\\.[\\d.]+|::1|localhost");
+        return new ListenAddress(http.host(), http.port()) + (loopback ? " (local only), " : ", ") + access(web);
     }
 
     private static String access(@Nullable WebConfig web) {
         if (web == null) {
-            return "plain HTTP, open to everybody";
+            return "HTTP, no authentication";
         }
         String users = web.users().isEmpty()
-                ? "open to everybody"
+                ? "no basic authentication"
                 : Counted.of(web.users().size(), "user");
-        return (web.tls() == null ? "plain HTTP, " : "TLS, ") + users;
+        return (web.tls() == null ? "HTTP, " : "HTTPS, ") + users;
     }
 }

@@ -41,7 +41,7 @@ public record ConfigWarning(String key, String reason, String text) {
                 warnings.add(new ConfigWarning(
                         "maintenance",
                         "longer_than_a_week",
-                        "nobody is told before " + work.until() + " of what work brings about: "
+                        "notifications are silenced until " + work.until() + ", for more than a week: "
                                 + ConfigWords.work(work)));
             }
         }
@@ -51,8 +51,9 @@ public record ConfigWarning(String key, String reason, String text) {
                 warnings.add(new ConfigWarning(
                         cluster.name() + ".poll-every",
                         "longer_than_round_deadline",
-                        "looks every " + DurationText.format(cluster.pollEvery())
-                                + " show a stalled round later than its deadline of " + DurationText.format(deadline)));
+                        "a scrape interval of " + DurationText.format(cluster.pollEvery())
+                                + " detects a stalled round later than its deadline of "
+                                + DurationText.format(deadline)));
             }
         }
         return warnings;
@@ -79,7 +80,7 @@ public record ConfigWarning(String key, String reason, String text) {
             warnings.add(new ConfigWarning(
                     "maintenance.members",
                     "unknown_member",
-                    "no such member in the clusters that are worked on: " + String.join(", ", nobody)));
+                    "no such member in the selected clusters: " + String.join(", ", nobody)));
         }
     }
 

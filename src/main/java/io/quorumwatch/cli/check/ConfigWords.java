@@ -2,6 +2,7 @@ package io.quorumwatch.cli.check;
 
 import io.quorumwatch.cli.console.DecimalText;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.DurationText;
@@ -11,7 +12,9 @@ import io.quorumwatch.config.ThresholdOverride;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -69,9 +72,8 @@ final class ConfigWords {
 
     /** The source in one line; paths of secrets are not shown. */
     static String logs(LogSource source) {
-        return source.settings().entrySet().stream()
+        return source.displaySettings().entrySet().stream()
                 .filter(setting -> !setting.getKey().equals("token-file"))
-                .sorted((one, other) -> one.getKey().compareTo(other.getKey()))
                 .map(setting -> ' ' + setting.getValue())
                 .collect(Collectors.joining("", source.kind(), ""));
     }
@@ -83,7 +85,7 @@ final class ConfigWords {
                 + (work.members().isEmpty() ? "" : ", members " + String.join(", ", work.members()))
                 + (work.from() == null ? "" : ", from " + work.from())
                 + ", until " + work.until()
-                + (work.outage() ? ", with an outage" : "")
+                + (work.outage() ? ", outage expected" : "")
                 + (work.reason() == null ? "" : ": " + work.reason());
     }
 
@@ -91,5 +93,22 @@ final class ConfigWords {
         if (hold != null) {
             words.add(name + ' ' + DurationText.format(hold));
         }
+    }
+
+    /** The options that differ from the defaults, by configuration key. */
+    static Map<String, String> options(ClusterOptions options) {
+        Map<String, String> changed = new TreeMap<>(allOptions(options));
+        allOptions(ClusterOptions.DEFAULTS).forEach(changed::remove);
+        return changed;
+    }
+
+    private static Map<String, String> allOptions(ClusterOptions options) {
+        return Map.of(
+                "probe-every",
+                options.probeEvery() == null ? "off" : value(options.probeEvery()),
+                "reconnect-every",
+                value(options.reconnectEvery()),
+                "not-ready-on-page",
+                value(options.notReadyOnPage()));
     }
 }

@@ -13,22 +13,19 @@ import picocli.CommandLine.Option;
 /** {@code check} where there is somebody who can look at the targets: with {@code --live}. */
 @Command(
         description = {
-            "Checks a configuration and prints what was understood, or every problem with its line.",
-            "With --live it also looks at every target once and says, by member, which signals its page does not"
-                    + " give and which conditions cannot be judged without them."
+            "Validate a configuration file and print the effective settings.",
+            "With --live, also scrape every member once and list missing signals and the conditions that need them."
         },
         exitCodeList = {
-            "0:The configuration is valid; with --live: every target gives a page",
-            "1:With --live: a target gives no page, or members cannot be discovered",
-            "2:The command line or the configuration is wrong"
+            "0:The configuration is valid and, with --live, every scrape succeeded",
+            "1:With --live: a scrape or discovery failed, or the metrics belong to another profile",
+            "2:Invalid command line or configuration"
         })
 public final class LiveCheckCommand extends CheckCommand {
 
     private final Supplier<LiveLook> looks;
 
-    @Option(
-            names = "--live",
-            description = "Also look at every target once, discovered ones included, and say what is missing")
+    @Option(names = "--live", description = "Scrape every configured and discovered member once")
     private boolean live;
 
     public LiveCheckCommand(Console console, Supplier<ConfigVocabulary> vocabulary, Supplier<LiveLook> looks) {

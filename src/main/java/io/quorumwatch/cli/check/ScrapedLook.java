@@ -40,7 +40,7 @@ public final class ScrapedLook implements LiveLook {
             look(vertx, discovered.of(config, told::discovered), told);
         } finally {
             Void closed = AgentRun.await(
-                    vertx.close(), SLACK, failure -> CommandFailure.failed("the looks did not end: " + failure));
+                    vertx.close(), SLACK, failure -> CommandFailure.failed("cannot stop scraping: " + failure));
         }
     }
 
@@ -57,7 +57,7 @@ public final class ScrapedLook implements LiveLook {
         String unused = AgentRun.await(
                 vertx.deployVerticle(looks),
                 SLACK,
-                failure -> CommandFailure.failed("the looks did not begin: " + failure));
+                failure -> CommandFailure.failed("cannot start scraping: " + failure));
         long expected = config.clusters().stream()
                 .flatMap(cluster -> cluster.members().stream())
                 .filter(member -> member.metrics() != null)
@@ -71,7 +71,7 @@ public final class ScrapedLook implements LiveLook {
         try {
             Timed next = ended.poll(giveUpAt - clock.nanos(), TimeUnit.NANOSECONDS);
             if (next == null) {
-                throw CommandFailure.failed("the looks did not end in time; is this machine overloaded?");
+                throw CommandFailure.failed("scrapes did not finish in time; this host may be overloaded");
             }
             return next;
         } catch (InterruptedException interrupted) {

@@ -31,20 +31,19 @@ public final class Complaints {
             failure.printStackTrace(err);
         }
         return say(
-                "this is a fault of the program, please report it with the trace that " + Console.TRACE_VARIABLE
-                        + "=1 shows: " + failure,
+                "internal error; please report it with the stack trace (set " + Console.TRACE_VARIABLE + "=1): "
+                        + failure,
                 ExitCode.FAULT);
     }
 
     /** Says that standard output took no answer, and returns the exit code for that, when there was none before. */
     public int unheard(int code) {
-        return say(
-                "standard output is closed or full; give it a reader or room",
-                code == ExitCode.OK ? ExitCode.FAILED : code);
+        return say("cannot write to standard output: closed or full", code == ExitCode.OK ? ExitCode.FAILED : code);
     }
 
     public int say(String message, int exitCode) {
-        console.err().println("quorumwatch: " + message.strip().replaceAll("\\s*\\R\\s*", "; "));
+        console.err()
+                .println("quorumwatch: " + TerminalText.escape(message.strip().replaceAll("\\s*\\R\\s*", "; ")));
         console.err().flush();
         return exitCode;
     }

@@ -22,4 +22,15 @@ public record Console(PrintWriter out, PrintWriter err, boolean showTraces) {
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8),
                 System.getenv(TRACE_VARIABLE) != null);
     }
+
+    /** Standard output. Lines are escaped, because most of them contain text from members. */
+    @Override
+    public PrintWriter out() {
+        return new EscapingWriter(out);
+    }
+
+    /** Standard output for coloured text. The caller escapes foreign text with {@link TerminalText}. */
+    public PrintWriter styledOut() {
+        return out;
+    }
 }

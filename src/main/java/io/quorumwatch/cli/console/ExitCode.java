@@ -15,14 +15,14 @@ public final class ExitCode {
     /** A fault of this program. */
     public static final int FAULT = 70;
 
-    public static final String OK_HELP = "0:It was done, or the answer is yes";
-    public static final String FAILED_HELP = "1:It could not be done, or the answer is no";
-    public static final String USAGE_HELP = "2:The command line or the configuration is wrong";
-    public static final String FAULT_HELP = "70:A fault of this program";
+    public static final String OK_HELP = "0:Success";
+    public static final String FAILED_HELP = "1:Failure";
+    public static final String USAGE_HELP = "2:Invalid command line or configuration";
+    public static final String FAULT_HELP = "70:Internal error";
 
     // What the Java virtual machine says of a process that a signal has ended, however gracefully.
-    public static final String INTERRUPTED_HELP = "130:It was stopped by SIGINT, as Ctrl-C sends it";
-    public static final String TERMINATED_HELP = "143:It was stopped by SIGTERM";
+    public static final String INTERRUPTED_HELP = "130:Stopped by SIGINT (Ctrl-C)";
+    public static final String TERMINATED_HELP = "143:Stopped by SIGTERM";
 
     private ExitCode() {}
 }

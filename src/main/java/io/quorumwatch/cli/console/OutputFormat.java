@@ -13,7 +13,7 @@ public final class OutputFormat {
             paramLabel = "text|json",
             defaultValue = "text",
             converter = Converter.class,
-            description = "Text for people or JSON lines for programs; default: text")
+            description = "Output format: text or JSON lines; default: text")
     private Kind kind = Kind.TEXT;
 
     public boolean isJson() {

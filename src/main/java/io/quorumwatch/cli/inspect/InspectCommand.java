@@ -29,9 +29,12 @@ import picocli.CommandLine.Parameters;
 /** {@code inspect}: what a page says, read as the agent reads it. */
 @Command(
         description =
-                "Shows what a metrics page says to a profile: the signals it gives, those it does not give and what"
-                        + " cannot be judged without them, and its malformed lines.",
-        exitCodeList = {ExitCode.OK_HELP, "1:The page cannot be had or is not exposition text", ExitCode.USAGE_HELP})
+                "Show which signals a profile finds in a member's metrics, which are missing, and any malformed lines.",
+        exitCodeList = {
+            ExitCode.OK_HELP,
+            "1:Metrics could not be read or are not in the profile's format",
+            ExitCode.USAGE_HELP
+        })
 public final class InspectCommand implements Callable<Integer> {
 
     private final Console console;
@@ -39,11 +42,10 @@ public final class InspectCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE|URL",
-            description =
-                    "A file, - for standard input, or an http(s) address, with user and password where the page wants them")
+            description = "A file, - for standard input, or an HTTP(S) URL, optionally with user:password@")
     private String place = "-";
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "The profile; needed unless --samples is given")
+    @Option(names = "--profile", paramLabel = "NAME", description = "Profile name; required unless --samples is given")
     private @Nullable String profile;
 
     @Option(names = "--role", paramLabel = "NAME", description = "The member's role; default: the profile's default")
@@ -113,18 +115,18 @@ public final class InspectCommand implements Callable<Integer> {
     private static void mustBeOneOf(String what, String name, Collection<String> known) {
         if (!known.contains(name)) {
             throw CommandFailure.usage(
-                    "no " + what + " '" + name + "'; choose one of " + String.join(", ", new TreeSet<>(known)));
+                    "unknown " + what + " '" + name + "'; choose one of " + String.join(", ", new TreeSet<>(known)));
         }
     }
 
     private String unusable(PageFormat pages, ScrapeFailure failure, List<LineFinding> findings) {
-        String expected = pages == PageFormat.EXPOSITION ? "exposition text" : "a " + pages.pageName();
+        String expected = pages == PageFormat.EXPOSITION ? "in Prometheus format" : "a " + pages.pageName();
         String what = failure == ScrapeFailure.BAD_BODY ? " is not " + expected : " cannot be used";
         String first = findings.isEmpty()
                 ? ""
                 : "; line " + findings.get(0).line() + " ("
                         + findings.get(0).reason().word() + "): "
                         + findings.get(0).excerpt();
-        return PageSource.shown(place) + what + " (" + failure.word() + "); give a " + pages.pageName() + first;
+        return PageSource.shown(place) + what + " (" + failure.word() + "); expected a " + pages.pageName() + first;
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.cli.inspect;
 
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.UserInfo;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
@@ -21,6 +22,7 @@ import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
@@ -100,7 +102,7 @@ final class PageSource {
 
     /** The place as it may stand in a message. */
     static String shown(String place) {
-        return isAddress(place) ? UserInfo.without(place) : place;
+        return isAddress(place) ? Urls.redact(UserInfo.without(place)) : place;
     }
 
     private static boolean isAddress(String place) {
@@ -115,8 +117,9 @@ final class PageSource {
                 feed(chunk, length);
             }
         } catch (IOException | InvalidPathException unreadable) {
-            throw CommandFailure.failed("cannot read " + shown + " (" + reason(unreadable)
-                    + "); give a readable file, - or an http:// address");
+            throw CommandFailure.failed("cannot read " + shown + " ("
+                    + (unreadable instanceof NoSuchFileException ? "file not found" : reason(unreadable))
+                    + "); expected a readable file, - or an HTTP(S) URL");
         }
     }
 
@@ -130,17 +133,18 @@ final class PageSource {
             HttpResponse<Void> response =
                     client.sendAsync(request, body()).get(timeLeft().toMillis(), TimeUnit.MILLISECONDS);
             if (format.refusal(response.statusCode()) != null) {
-                throw CommandFailure.failed(shown + " answers with status " + response.statusCode()
-                        + "; give the address of its " + format.pageName());
+                throw CommandFailure.failed(shown + " returned HTTP " + response.statusCode()
+                        + "; specify the full URL of its " + format.pageName());
             }
             return parser.finish();
         } catch (ExecutionException failed) {
             Throwable cause = failed.getCause() == null ? failed : failed.getCause();
             throw cause instanceof CommandFailure told
                     ? told
-                    : CommandFailure.failed("cannot read " + shown + " (" + reason(cause) + "); " + remedy(cause));
+                    : CommandFailure.failed("cannot read " + shown + " (" + Urls.scrub(reason(cause), request.uri())
+                            + "); " + remedy(cause));
         } catch (TimeoutException late) {
-            throw CommandFailure.failed(shown + " gives no page within " + DEADLINE.toSeconds() + " s; is it alive?");
+            throw CommandFailure.failed(shown + " did not respond within " + DEADLINE.toSeconds() + " s");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw CommandFailure.failed("interrupted");
@@ -149,7 +153,7 @@ final class PageSource {
 
     private HttpRequest request(@Nullable String question) {
         try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(shown));
+            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(UserInfo.without(place)));
             if (question == null) {
                 request.header("Accept", ACCEPT);
             } else {
@@ -160,7 +164,7 @@ final class PageSource {
                     ? request.build()
                     : request.header("Authorization", authorization).build();
         } catch (IllegalArgumentException notAnAddress) {
-            throw CommandFailure.usage(shown + " is no address; give one such as http://127.0.0.1:2379/metrics");
+            throw CommandFailure.usage(shown + " is not a valid URL; example: http://127.0.0.1:2379/metrics");
         }
     }
 
@@ -186,7 +190,7 @@ final class PageSource {
 
     private static String reason(Throwable failure) {
         if (causes(failure).anyMatch(UnresolvedAddressException.class::isInstance)) {
-            return "no host of that name";
+            return "unknown host";
         }
         if (failure instanceof ConnectException) {
             return "connection refused or no route";
@@ -202,9 +206,11 @@ final class PageSource {
     /** A cluster's own authority is known to its configuration only, which a single page goes without. */
     private static String remedy(Throwable failure) {
         if (isUntrusted(failure)) {
-            return "look with check --live, whose configuration names its authority, or let another program fetch the page and give -";
+            return "set tls.ca-file and use check --live, or pipe the metrics to inspect -";
         }
-        return failure instanceof SSLException ? "does the member speak TLS?" : "is the member there?";
+        return failure instanceof SSLException
+                ? "check that the member uses TLS"
+                : "check the URL and that the member is running";
     }
 
     private static boolean isUntrusted(Throwable failure) {

@@ -37,7 +37,7 @@ final class PageText implements PageReport {
 
     @Override
     public void found(FoundSignal found) {
-        String value = found.value() == null ? "needs several looks" : DecimalText.of(found.value());
+        String value = found.value() == null ? "needs several scrapes" : DecimalText.of(found.value());
         out.printf(
                 "found %s: %s, %s, from %s%n",
                 found.signal(), value, found.origin(), String.join(", ", found.families()));
@@ -50,6 +50,6 @@ final class PageText implements PageReport {
 
     @Override
     public void complaint(String text) {
-        out.println("it says: " + text);
+        out.println("status message: " + text);
     }
 }

@@ -7,6 +7,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.Json;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.TreeMap;
@@ -60,8 +61,7 @@ public record Answer(
 
     /** The refusal of a method. */
     public static Answer methodNotAllowed(String allowed) {
-        Map<String, Object> json =
-                new TreeMap<>(Map.of("error", "this path does not know that method", "remedy", "use " + allowed));
+        Map<String, Object> json = new TreeMap<>(Map.of("error", "method not allowed", "remedy", "use " + allowed));
         return sized(405, JSON, encoded(json, false), allowed);
     }
 
@@ -71,7 +71,7 @@ public record Answer(
     }
 
     private static Buffer encoded(Map<String, Object> json, boolean pretty) {
-        return pretty ? JsonBody.pretty(json) : JsonBody.of(json);
+        return pretty ? Buffer.buffer(Json.encodePrettily(json) + "\n") : Json.encodeToBuffer(json);
     }
 
     private static Answer sized(int status, CharSequence contentType, Buffer body, @Nullable String allowed) {

@@ -16,11 +16,11 @@ final class FrontDoor implements Handler<HttpServerRequest> {
     /** Made when the first is refused: what writes them is not loaded before the server listens. */
     private static final class Refused {
 
-        private static final Answer BODY = Answer.refusal(
-                413, "a request here needs no body", "send it without Content-Length and Transfer-Encoding");
+        private static final Answer BODY =
+                Answer.refusal(413, "request body not allowed", "send it without Content-Length and Transfer-Encoding");
         private static final Answer STRANGER =
-                Answer.refusal(401, "user and password are asked for", "send them as HTTP basic authentication");
-        private static final Answer BUSY = Answer.refusal(503, "too many logins at once", "try again in a second");
+                Answer.refusal(401, "authentication required", "use HTTP basic authentication");
+        private static final Answer BUSY = Answer.refusal(503, "too many concurrent logins", "try again in a second");
     }
 
     /** What the router would make another path of. */

@@ -31,7 +31,7 @@ final class HealthRoutes implements Routes {
 
     private static void answer(RoutingContext request, @Nullable Answer answer) {
         Answer known = answer == null
-                ? Answer.refusal(404, "there is no such component", "GET /health lists them under components")
+                ? Answer.refusal(404, "component not found", "GET /health lists them under components")
                 : answer;
         known.to(request.request());
     }

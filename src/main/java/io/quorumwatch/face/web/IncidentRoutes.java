@@ -47,10 +47,7 @@ final class IncidentRoutes implements Routes {
     private Answer one(RoutingContext request) {
         Incident incident = board.picture().find(request.pathParam("id"));
         return incident == null
-                ? Answer.refusal(
-                        404,
-                        "no such incident is open, or was resolved lately",
-                        "GET /api/v1/incidents lists those that are known")
+                ? Answer.refusal(404, "incident not found", "GET /api/v1/incidents lists open and recent incidents")
                 : Answer.json(200, JsonForm.of(incident), Answer.pretty(request));
     }
 

@@ -50,7 +50,7 @@ final class LogPush {
         refusals = new LingeringRefusal(vertx, clock);
         Timers timers = Timers.of(vertx);
         again = new Alarm(timers, clock, this::advance);
-        deadline = new Alarm(timers, clock, () -> refuse(408, "the push took too long", "send smaller bodies"));
+        deadline = new Alarm(timers, clock, () -> refuse(408, "request timed out", "send smaller bodies"));
     }
 
     /** Begins to read the request, which is paused. */
@@ -94,8 +94,8 @@ final class LogPush {
                 }
             }
             case FULL -> waitForRoom();
-            case TOO_LARGE -> refuse(413, "the body is too large", "send at most 8 MiB, and 64 MiB unpacked");
-            case NOT_GZIP -> refuse(400, "the body is not the gzip data that it should be", "pack it anew");
+            case TOO_LARGE -> refuse(413, "the body is too large", "send at most 8 MiB (64 MiB uncompressed)");
+            case NOT_GZIP -> refuse(400, "invalid gzip data", "compress the body with gzip or omit Content-Encoding");
         }
     }
 
@@ -109,7 +109,7 @@ final class LogPush {
             again.setIn(BETWEEN_TRIES);
         } else {
             request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
-            refuse(429, "more is pushed than can be read", "send the lines that were not accepted a second later");
+            refuse(429, "the log queue is full", "wait one second and resend the lines that were not accepted");
         }
     }
 
@@ -120,7 +120,7 @@ final class LogPush {
                 return;
             }
             if (read.failed()) {
-                refuse(503, "this log is not followed any more", "look whether the member is still configured");
+                refuse(503, "this log source was removed", "check that the member is still configured");
             } else {
                 Map<String, Object> json =
                         new TreeMap<>(Map.of("accepted", body.accepted(), "dropped", body.dropped()));

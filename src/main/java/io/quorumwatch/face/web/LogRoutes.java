@@ -37,24 +37,24 @@ final class LogRoutes implements Routes {
             "application/x-ndjson",
             "application/x-www-form-urlencoded");
 
-    private static final Answer NO_TOKEN = Answer.refusal(
-            401, "a token is asked for", "send Authorization: Bearer and the token of this member's log");
+    private static final Answer NO_TOKEN =
+            Answer.refusal(401, "bearer token required", "send the header Authorization: Bearer TOKEN");
     private static final Answer WRONG_TOKEN =
-            Answer.refusal(401, "this is not the token of this log", "send what is in the log's token-file");
+            Answer.refusal(401, "invalid token", "use the token in this member's token-file");
     private static final Answer NOT_PUSHED = Answer.refusal(
-            403, "this member's log is not pushed", "configure logs: {push: {token-file: FILE}} for this member");
+            403,
+            "log push is not enabled for this member",
+            "configure logs: {push: {token-file: FILE}} for this member");
     private static final Answer UNKNOWN =
-            Answer.refusal(404, "there is no such cluster or member", "GET /api/v1/clusters names what there is");
+            Answer.refusal(404, "cluster or member not found", "GET /api/v1/clusters lists the clusters");
     private static final Answer BAD_TYPE = Answer.refusal(
-            415,
-            "this media type is not read",
-            "send text/plain or application/x-ndjson, a line of the log on each line");
+            415, "unsupported media type", "send text/plain or application/x-ndjson with one log entry per line");
     private static final Answer BAD_ENCODING =
-            Answer.refusal(415, "this encoding is not read", "send gzip or no Content-Encoding");
+            Answer.refusal(415, "unsupported content encoding", "send gzip or no Content-Encoding");
     private static final Answer NO_SECRET =
             Answer.refusal(503, "the token-file of this log cannot be read", "make it readable for the agent");
     private static final Answer BUSY =
-            Answer.refusal(429, "too many senders at once", "try again in a second, or send larger bodies");
+            Answer.refusal(429, "too many concurrent requests", "try again in a second, or send larger bodies");
 
     private final Vertx vertx;
     private final AgentClock clock;

@@ -46,7 +46,7 @@ final class OpenSocket {
             cutOff();
         } else {
             closing = true;
-            socket.close((short) 1001, "no answer to ping");
+            socket.close((short) 1001, "ping timeout");
         }
     }
 

@@ -1,10 +1,10 @@
 package io.quorumwatch.face.web;
 
-import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.catalogue.Condition;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.json.Json;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
@@ -64,8 +64,7 @@ final class PageRoutes implements Routes {
         }
         String place = placeOf(name);
         if (place == null) {
-            Answer.refusal(404, "the page has no such file", "GET / is the page")
-                    .to(request.request());
+            Answer.refusal(404, "file not found", "the web UI is at /").to(request.request());
         } else {
             send(request, place, name.endsWith(".css") ? "text/css" : "text/javascript");
         }
@@ -76,7 +75,7 @@ final class PageRoutes implements Routes {
         for (Condition condition : Condition.values()) {
             summaries.put(condition.key(), condition.summary());
         }
-        return Buffer.buffer("export const conditions = " + JsonText.of(summaries) + ";\n");
+        return Buffer.buffer("export const conditions = " + Json.encode(summaries) + ";\n");
     }
 
     private static @Nullable String placeOf(String name) {

@@ -31,12 +31,12 @@ record Readiness(List<String> missing, List<String> givenUp) {
         for (ClusterSnapshot cluster : snapshots.all().values()) {
             if (cluster.members().isEmpty()) {
                 boolean late = cluster.declaredAt().plus(DISCOVERY).isBefore(now);
-                (late ? givenUp : missing).add(cluster.name() + ": no member found");
+                (late ? givenUp : missing).add(cluster.name() + ": no members discovered");
             }
             for (MemberSnapshot member : cluster.members().values()) {
                 String name = cluster.name() + "/" + member.name();
                 if (member.last() == null && !cluster.looked()) {
-                    missing.add(name + ": not looked at");
+                    missing.add(name + ": not scraped yet");
                 } else if (member.last() != null && member.last().failure() != null && member.lastSeen() == null) {
                     givenUp.add(name + ": " + member.last().failureText());
                 }

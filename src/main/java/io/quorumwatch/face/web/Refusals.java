@@ -9,16 +9,15 @@ import io.vertx.ext.web.Router;
 final class Refusals {
 
     private static final Answer NOT_FOUND =
-            Answer.refusal(404, "there is nothing at this path", "GET /openapi.yaml describes what there is");
+            Answer.refusal(404, "path not found", "GET /openapi.yaml lists the endpoints");
     private static final Answer BAD_PATH =
             Answer.refusal(400, "the path or query cannot be decoded", "write % as %25 and use UTF-8");
     private static final Answer FAULT =
-            Answer.refusal(500, "a fault of this agent", "its log says more; please report it");
-    private static final Answer URI_TOO_LONG =
-            Answer.refusal(414, "the request line is too long", "ask for a path of this agent");
+            Answer.refusal(500, "internal error", "check the agent's log and report the error");
+    private static final Answer URI_TOO_LONG = Answer.refusal(414, "the request line is too long", "use a shorter URL");
     private static final Answer HEAD_TOO_LARGE =
-            Answer.refusal(431, "the request head is too large", "send fewer and shorter headers");
-    private static final Answer MALFORMED = Answer.refusal(400, "this is not an HTTP/1.1 request", "send one");
+            Answer.refusal(431, "the request headers are too large", "send fewer and shorter headers");
+    private static final Answer MALFORMED = Answer.refusal(400, "malformed request", "send a valid HTTP/1.1 request");
 
     private Refusals() {}
 

@@ -3,8 +3,8 @@ package io.quorumwatch.face.web;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.JsonForm;
-import io.quorumwatch.bus.JsonText;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -60,7 +60,7 @@ final class ReportBody {
     private static Written write(ComponentHealth component) {
         Map<String, Object> named = new TreeMap<>();
         named.put(component.name(), JsonForm.ofComponent(component, component.judgedAt()));
-        String text = JsonText.of(named);
+        String text = Json.encode(named);
         int age = text.indexOf(NO_AGE) + NO_AGE.length() - 1;
         return new Written(
                 text.substring(1, age).getBytes(StandardCharsets.UTF_8),
@@ -68,6 +68,6 @@ final class ReportBody {
     }
 
     private static byte[] encoded(Map<String, Object> json) {
-        return JsonBody.of(json).getBytes();
+        return Json.encodeToBuffer(json).getBytes();
     }
 }

@@ -19,7 +19,7 @@ final class SameOrigin implements Handler<RoutingContext> {
         if (origin == null || authority(origin).equals(host(request.request().getHeader(HttpHeaders.HOST)))) {
             request.next();
         } else {
-            Answer.refusal(403, "another site may not subscribe", "open the page from this agent's own address")
+            Answer.refusal(403, "cross-origin subscriptions are not allowed", "connect from the agent's own origin")
                     .to(request.request());
         }
     }

@@ -2,33 +2,33 @@ openapi: 3.1.0
 info:
   title: Quorumwatch agent
   version: "1"
-  summary: What a Quorumwatch agent says about the committees that it watches.
+  summary: Health, incidents and metrics of the clusters that a Quorumwatch agent monitors.
   description: |
-    Every path reads a snapshot: a request costs the same however many clusters are watched, and makes nothing be looked at.
+    Responses are served from snapshots. Only restart advice can trigger requests to members.
 
-    HEAD is GET without the body. Nothing may be cached (`Cache-Control: no-store`), no other origin may read it, requests with a
-    body are refused with 413, except for pushed logs. JSON keys are sorted; `?pretty` lays JSON out for people. Times are RFC 3339 in UTC. Whatever is
-    refused says why and what to do instead, see `Refusal`.
+    Every GET endpoint also supports HEAD. Responses are not cacheable, and cross-origin access is not allowed. Request bodies are
+    rejected with 413, except for log push. Add `?pretty` for indented JSON. Timestamps are RFC 3339 in UTC. Errors use the
+    `Refusal` schema.
 
-    With users in the web configuration every path asks for HTTP basic authentication, except that pushed logs ask for their token.
+    If the web configuration defines users, every endpoint requires basic authentication, except log push, which uses a bearer token.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 security:
   - {}
   - basic: []
 tags:
-  - {name: probes, description: For load balancers, orchestrators and people in a hurry.}
-  - {name: clusters, description: What was seen last.}
-  - {name: logs, description: What members say.}
-  - {name: subscribers, description: What is going on, as it happens.}
-  - {name: people, description: For a browser.}
+  - {name: probes, description: "Endpoints for load balancers, orchestrators and Prometheus."}
+  - {name: clusters, description: Cluster state and incidents.}
+  - {name: logs, description: Log ingestion.}
+  - {name: subscribers, description: Live events.}
+  - {name: people, description: Web UI.}
 paths:
   /health:
     get:
       tags: [probes]
-      summary: The aggregate of everything
+      summary: Overall health
       description: |
-        The worst of all components counts; one that is not critical counts as `affected` at most. `causes` names the components that
-        made the status what it is. Refreshed at once when a status or reason changes, and at least every half second.
+        The worst status of all components; a non-critical component counts as `affected` at most. `causes` lists the components
+        responsible. Updated on every change of status or reason, and at least twice a second.
       parameters: [{$ref: "#/components/parameters/pretty"}]
       responses:
         "200": {$ref: "#/components/responses/Health"}
@@ -36,7 +36,7 @@ paths:
   /health/{cluster}:
     get:
       tags: [probes]
-      summary: The aggregate of one cluster, or of the agent's own parts
+      summary: Health of one cluster, or of the agent
       parameters:
         - {$ref: "#/components/parameters/cluster"}
         - {$ref: "#/components/parameters/pretty"}
@@ -47,8 +47,8 @@ paths:
   /health/{cluster}/{component}:
     get:
       tags: [probes]
-      summary: One component
-      description: The answer follows the component's own status, also when it is not critical.
+      summary: Health of one component
+      description: The status code follows the component's status, even if it is not critical.
       parameters:
         - {$ref: "#/components/parameters/cluster"}
         - name: component
@@ -64,11 +64,11 @@ paths:
   /livez:
     get:
       tags: [probes]
-      summary: Whether the agent's own loop turns
-      description: Never looks at the clusters. Stays 200 while the agent shuts down.
+      summary: Agent liveness
+      description: Independent of cluster health. Stays 200 during shutdown.
       responses:
         "200":
-          description: It turns.
+          description: The event loop is responsive.
           content:
             application/json:
               schema:
@@ -78,10 +78,10 @@ paths:
   /readyz:
     get:
       tags: [probes]
-      summary: Whether the agent can serve
+      summary: Agent readiness
       description: |
-        Ready once the configuration is loaded and the first look at every cluster is done, or was given up for a reason. How
-        the clusters are does not matter here.
+        Ready once the configuration is loaded and the first scrape of every cluster has completed or failed.
+        Independent of cluster health.
       parameters: [{$ref: "#/components/parameters/pretty"}]
       responses:
         "200": {$ref: "#/components/responses/Readiness"}
@@ -93,15 +93,15 @@ paths:
       description: Text 0.0.4 or OpenMetrics 1.0 by `Accept`, compressed when `Accept-Encoding` allows gzip.
       responses:
         "200":
-          description: The page.
+          description: The metrics.
           content:
             text/plain: {schema: {type: string}}
             application/openmetrics-text: {schema: {type: string}}
-        "503": {description: Nobody writes pages; the agent starts or stops.}
+        "503": {description: Metrics are temporarily unavailable.}
   /api/v1/clusters:
     get:
       tags: [clusters]
-      summary: All clusters, each in a few figures
+      summary: List clusters
       parameters: [{$ref: "#/components/parameters/pretty"}]
       responses:
         "200":
@@ -112,13 +112,13 @@ paths:
                 type: object
                 required: [status, generated_at, clusters]
                 properties:
-                  status: {$ref: "#/components/schemas/Status", description: Of everything, as in /health.}
+                  status: {$ref: "#/components/schemas/Status", description: "Overall status, as in /health."}
                   generated_at: {type: string, format: date-time}
                   clusters: {type: array, items: {$ref: "#/components/schemas/ClusterSummary"}}
   /api/v1/clusters/{cluster}:
     get:
       tags: [clusters]
-      summary: Everything that is known about a cluster
+      summary: Cluster details
       parameters:
         - {$ref: "#/components/parameters/cluster"}
         - {$ref: "#/components/parameters/pretty"}
@@ -132,13 +132,13 @@ paths:
   /api/v1/clusters/{cluster}/rounds:
     get:
       tags: [clusters]
-      summary: How the rounds of the last hour went
+      summary: Round history for the last hour
       parameters:
         - {$ref: "#/components/parameters/cluster"}
         - {$ref: "#/components/parameters/pretty"}
       responses:
         "200":
-          description: The rounds, the oldest first, those within ten seconds together.
+          description: Rounds in ten-second buckets, oldest first.
           content:
             application/json:
               schema:
@@ -152,18 +152,17 @@ paths:
                       type: object
                       required: [at, interval_seconds, participants]
                       properties:
-                        at: {type: string, format: date-time, description: When the last of them was finalized.}
-                        interval_seconds: {type: number, description: "From one to the next, on average."}
-                        participants: {type: [integer, "null"], description: Of the round with the fewest.}
+                        at: {type: string, format: date-time, description: When the last round in the bucket was finalized.}
+                        interval_seconds: {type: number, description: Mean time between rounds.}
+                        participants: {type: [integer, "null"], description: Lowest participant count in the bucket.}
         "404": {$ref: "#/components/responses/Refusal"}
   /api/v1/clusters/{cluster}/safe-to-restart:
     get:
       tags: [clusters]
-      summary: Whether a member may be restarted now
+      summary: Check whether a member is safe to restart
       description: |
-        Safe when the others, seen, bonded among themselves and caught up, remain a majority, nothing fires or is about to within
-        30 s, and what is known is fresh. What is not known speaks against it. A member whose process is gone may be started whatever
-        else fires, a lost majority included: `already-down` says so.
+        Safe only on fresh evidence that a connected, caught-up majority of voters remains and serves. Missing evidence gives
+        `safe: false`. The reason `already-down` means that the member's process has stopped and can be started.
       parameters:
         - {$ref: "#/components/parameters/cluster"}
         - name: member
@@ -173,7 +172,7 @@ paths:
         - {$ref: "#/components/parameters/pretty"}
       responses:
         "200":
-          description: The advice; also when it is no.
+          description: The advice. The status is 200 even if `safe` is false.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/RestartAdvice"}
@@ -184,7 +183,7 @@ paths:
       tags: [clusters]
       summary: Open and recent incidents, with ranked causes and evidence
       description: |
-        Open ones first, the loudest before the older; then up to 100 that were resolved since the agent started, the newest first.
+        Open incidents by severity and age, followed by up to 100 resolved incidents, newest first.
       parameters: [{$ref: "#/components/parameters/pretty"}]
       responses:
         "200":
@@ -213,7 +212,7 @@ paths:
   /api/v1/blind-spots:
     get:
       tags: [clusters]
-      summary: What cannot be judged with the present signals, and the change that would help
+      summary: Conditions that cannot be evaluated, and how to enable them
       parameters: [{$ref: "#/components/parameters/pretty"}]
       responses:
         "200":
@@ -235,7 +234,7 @@ paths:
                         condition: {type: string, description: The first of the conditions.}
                         conditions: {type: array, items: {type: string}}
                         reason: {type: string, description: What is missing.}
-                        remedy: {type: string, description: The change that would help.}
+                        remedy: {type: string, description: How to supply the missing input.}
   /eventbus/*:
     get:
       tags: [subscribers]
@@ -246,22 +245,20 @@ paths:
         Send `{"type":"register","address":"quorumwatch.health"}` to subscribe, and receive
         `{"type":"rec","address":…,"body":…}` for each message. Addresses: `quorumwatch.health`, `quorumwatch.incident`,
         `quorumwatch.reading.<cluster>`, `quorumwatch.verdict.<cluster>` and `quorumwatch.event.<cluster>`. Nothing can be sent to the
-        bus: `send` and `publish` are answered `{"type":"err","body":"access_denied"}`. The server sends WebSocket pings and drops
-        who does not answer them, and whoever falls too far behind.
+        bus: `send` and `publish` return `{"type":"err","body":"access_denied"}`. Frames are binary and contain UTF-8 JSON. The server
+        disconnects clients that ignore WebSocket pings or fall too far behind.
       responses:
-        "101": {description: The connection is a WebSocket now.}
+        "101": {description: Upgraded to WebSocket.}
         "400": {description: Not a WebSocket handshake.}
         "403": {$ref: "#/components/responses/Refusal"}
   /api/v1/logs/{cluster}/{member}:
     post:
       tags: [logs]
-      summary: Takes in lines of a member's log
+      summary: Push a member's log lines
       description: |
-        For members whose log is configured as `push`. A line of the log on each line of the body, as plain text or as the JSON
-        objects that the member writes; at most 8 MiB, 64 MiB unpacked, 64 KiB a line. The answer comes when every line has been read:
-        lines are read in the order of their bodies. While more is pushed than can be read, the connection is not read on; after two
-        seconds the answer is 429. Every refusal of a body says how many of its lines were `accepted` before; those are not to be
-        sent again.
+        For members with a `push` log source. Send one entry per line, as text or JSON. The limits are 8 MiB per request (64 MiB
+        uncompressed) and 64 KiB per line. Lines are processed in order before the response is sent. A full queue applies
+        backpressure, then returns 429 after two seconds. Error responses include the number of `accepted` lines; do not resend those.
       security: [{token: []}]
       parameters:
         - {$ref: "#/components/parameters/cluster"}
@@ -284,7 +281,7 @@ paths:
                 required: [accepted, dropped]
                 properties:
                   accepted: {type: integer, description: Lines that were read.}
-                  dropped: {type: integer, description: Lines among them that were too long and have lost their end.}
+                  dropped: {type: integer, description: Accepted lines that were truncated.}
         "400": {$ref: "#/components/responses/Refusal"}
         "401": {$ref: "#/components/responses/Refusal"}
         "403": {$ref: "#/components/responses/Refusal"}
@@ -297,19 +294,19 @@ paths:
   /:
     get:
       tags: [people]
-      summary: A page that shows all of this, live
-      description: It asks the paths above, relative to its own, so it works behind any prefix.
+      summary: Web UI
+      description: Uses relative URLs, so it works behind a reverse proxy with any path prefix.
       responses:
-        "200": {description: The page., content: {text/html: {schema: {type: string}}}}
+        "200": {description: The web UI., content: {text/html: {schema: {type: string}}}}
   /page/{file}:
     get:
       tags: [people]
-      summary: What the page is made of
+      summary: Web UI assets
       parameters:
         - {name: file, in: path, required: true, schema: {type: string}}
       responses:
         "200":
-          description: A script or a style.
+          description: A script or stylesheet.
           content:
             text/javascript: {schema: {type: string}}
             text/css: {schema: {type: string}}
@@ -317,7 +314,7 @@ paths:
   /openapi.yaml:
     get:
       tags: [probes]
-      summary: This description
+      summary: This OpenAPI document
       responses:
         "200":
           description: OpenAPI 3.1.
@@ -339,7 +336,7 @@ components:
       in: query
       required: false
       allowEmptyValue: true
-      description: Lay the JSON out for people.
+      description: Indent the JSON.
       schema: {type: string}
   responses:
     Health:
@@ -369,16 +366,16 @@ components:
             required: [status, missing, given_up]
             properties:
               status: {enum: [ready, not_ready, shutting_down]}
-              missing: {type: array, items: {type: string}, description: What is still to come.}
-              given_up: {type: array, items: {type: string}, description: What was tried and not seen, with the reason.}
+              missing: {type: array, items: {type: string}, description: Startup steps that are still pending.}
+              given_up: {type: array, items: {type: string}, description: "Targets whose first scrape failed, with the reason."}
     Refusal:
-      description: It cannot be answered.
+      description: The request failed.
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Refusal"}
   schemas:
     Status:
-      description: Best to worst; readers take a word that they do not know for `not_ready`.
+      description: Ordered from best to worst. Clients should treat unknown values as `not_ready`.
       enum: [ready, affected, shutting_down, shut_down, not_ready, panicked]
     Refusal:
       type: object
@@ -391,14 +388,14 @@ components:
       required: [kind, at, watched, id, state, opened_at, resolved_at, severity, conditions, findings, causes]
       properties:
         kind: {const: incident}
-        at: {type: string, format: date-time, description: When it was last reviewed.}
+        at: {type: string, format: date-time, description: Time of the last evaluation.}
         watched: {type: string}
         id: {type: string}
         state: {enum: [opened, changed, resolved]}
         opened_at: {type: string, format: date-time}
         resolved_at: {type: [string, "null"], format: date-time}
         severity: {enum: [info, warning, page, critical]}
-        conditions: {type: array, items: {type: string}, description: "Each once, the loudest first."}
+        conditions: {type: array, items: {type: string}, description: "Distinct condition keys, most severe first."}
         findings:
           type: array
           items:
@@ -412,7 +409,7 @@ components:
               firing: {type: boolean}
         causes:
           type: array
-          description: The likeliest first, then those that are over; never empty.
+          description: Ranked causes, root cause first; never empty.
           items:
             type: object
             required: [cause, likelihood, subjects, for, against, unknown, next]
@@ -444,11 +441,11 @@ components:
       required: [status, since, age_ms, critical]
       properties:
         status: {$ref: "#/components/schemas/Status"}
-        reason: {type: string, description: The loudest condition's key, or why it is not judged; left out when ready.}
-        since: {type: string, format: date-time, description: Since when status and reason have been what they are.}
-        age_ms: {type: integer, description: How long ago its judge last said anything.}
+        reason: {type: string, description: "Key of the most severe condition, or why the state is unknown. Omitted when ready."}
+        since: {type: string, format: date-time, description: When the status or reason last changed.}
+        age_ms: {type: integer, description: Time since the last evaluation.}
         critical: {type: boolean}
-        details: {type: object, description: The evidence of the loudest condition, or figures of a healthy component.}
+        details: {type: object, description: "Evidence for the most severe condition, or measurements of a healthy component."}
     ClusterSummary:
       type: object
       required: [name, profile, critical, status, looked, leaders, members, findings, votes, quorum_lost, failure_tolerance]
@@ -457,18 +454,18 @@ components:
         profile: {type: string}
         critical: {type: boolean}
         status: {$ref: "#/components/schemas/Status"}
-        looked: {type: boolean, description: Whether the first look at every member has ended.}
+        looked: {type: boolean, description: Whether the first scrape of every member has finished.}
         leaders: {type: array, items: {type: string}}
         members:
           type: object
           properties: {total: {type: integer}, up: {type: integer}}
         findings:
-          description: How many conditions are in each state; in the whole cluster the verdicts themselves.
+          description: Number of conditions in each state.
           type: object
           properties: {firing: {type: integer}, pending: {type: integer}, unknown: {type: integer}}
-        votes: {type: integer, description: How many members are to have a vote; 0 where nobody votes.}
-        quorum_lost: {type: boolean, description: Whether no connected part of the committee has a majority.}
-        failure_tolerance: {type: [integer, "null"], description: How many more members may fail.}
+        votes: {type: integer, description: Expected number of voters; 0 for systems without consensus.}
+        quorum_lost: {type: boolean, description: Whether no connected group of voters has a majority.}
+        failure_tolerance: {type: [integer, "null"], description: Number of further member failures that the cluster tolerates.}
     Cluster:
       type: object
       required: [schema_version, generated_at, name, members, links, lag, rounds, findings, blind_spots]
@@ -487,11 +484,11 @@ components:
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
         links:
           type: object
-          description: By member and peer, whether the link is up; only where the pages name peers.
+          description: Peer connection state by member and peer, if the metrics identify peers.
           additionalProperties: {type: object, additionalProperties: {type: boolean}}
         lag:
           type: object
-          description: By member, corrected for the time between the looks.
+          description: Replication lag by member, corrected for the time between scrapes.
           additionalProperties:
             type: object
             properties: {entries: {type: [number, "null"]}, seconds: {type: [number, string, "null"]}}
@@ -504,7 +501,7 @@ components:
             interval_seconds: {type: [number, "null"]}
             participants: {type: [integer, "null"]}
         findings: {type: array, items: {$ref: "#/components/schemas/Verdict"}}
-        blind_spots: {type: array, items: {type: string}, description: Conditions that can never be judged here.}
+        blind_spots: {type: array, items: {type: string}, description: Conditions that lack the signals they need.}
     Member:
       type: object
       required: [name, role, state, up, signals]
@@ -516,12 +513,12 @@ components:
         asked_at: {type: [string, "null"], format: date-time}
         answered_at: {type: [string, "null"], format: date-time}
         last_seen_at: {type: [string, "null"], format: date-time}
-        failure: {type: [string, "null"], description: Why the last look gave no page.}
-        error: {type: [string, "null"], description: More of why, for people.}
+        failure: {type: [string, "null"], description: Why the last scrape failed.}
+        error: {type: [string, "null"], description: Error details.}
         identity: {type: [string, "null"]}
         group: {type: [string, "null"]}
         network: {type: [string, "null"]}
-        signals: {type: object, description: What its last page said., additionalProperties: {type: [number, string]}}
+        signals: {type: object, description: Signal values from the last successful scrape., additionalProperties: {type: [number, string]}}
     Verdict:
       type: object
       required: [kind, at, watched, concern, condition, subject, state, previous, severity, since, reason, evidence]
@@ -547,10 +544,10 @@ components:
         safe: {type: boolean}
         reason:
           enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated]
-        blocking: {type: array, items: {type: string}, description: Conditions or members that are the reason.}
+        blocking: {type: array, items: {type: string}, description: Conditions or members that block the restart.}
         failure_tolerance: {type: integer}
         voters: {type: integer}
         majority: {type: integer}
-        remaining: {type: integer, description: How many voters are left that are bonded to a majority while it restarts.}
-        leads: {type: boolean, description: Its restart costs an election.}
+        remaining: {type: integer, description: Voters that stay connected to a majority during the restart.}
+        leads: {type: boolean, description: "Whether the member is the leader, so that a restart causes an election."}
         generated_at: {type: string, format: date-time}

@@ -46,8 +46,8 @@ class CheckCommandTest {
         assertThat(text.code()).isZero();
         assertThat(text.outLines())
                 .contains(
-                        "  tells     http://127.0.0.1:9093",
-                        "warning: acme.mainnet.poll-every: looks every 16s show a stalled round later than its deadline of 15s");
+                        "  notify    http://127.0.0.1:9093",
+                        "warning: acme.mainnet.poll-every: a scrape interval of 16s detects a stalled round later than its deadline of 15s");
 
         Ended json = cli.run("check", "--config", file.toString(), "--format", "json");
         assertThat(json.outLines())
@@ -75,16 +75,16 @@ class CheckCommandTest {
                 .contains(
                         file + " is valid: 1 cluster, 1 member",
                         "agent watcher-1",
-                        "  listens   127.0.0.1:9745, plain HTTP, open to everybody",
-                        "  tells     nobody",
-                        "acme.mainnet, profile zipnet: a look every 1s, of at most 900ms",
+                        "  listen    127.0.0.1:9745 (local only), HTTP, no authentication",
+                        "  notify    none",
+                        "acme.mainnet, profile zipnet: scrape interval 1s, timeout 900ms",
                         "  parameter round-period: 5s",
                         "  parameter round-deadline: 15s (default)",
                         "  threshold bond-missing: warning 10s, page 1m",
                         "  threshold leader-absent: off",
                         "  threshold raft-lag-entries: 10",
                         "  member    s1, committee, http://127.0.0.1:19100/metrics, logs: journal zipnet",
-                        "  discovers file-sd targets/*.json");
+                        "  discovery file-sd targets/*.json");
     }
 
     @Test
@@ -195,8 +195,8 @@ class CheckCommandTest {
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
         assertThat(ended.outLines())
                 .contains(
-                        "acme.mainnet/s1: answers after 12 ms",
-                        "  missing leads, wanted: mosaik_groups_leader_is_local; blinds leader-absent",
+                        "acme.mainnet/s1: responded after 12 ms",
+                        "  missing leads, requires mosaik_groups_leader_is_local; cannot evaluate leader-absent",
                         "acme.mainnet/s2: bad_status (status 503) after 3 ms");
     }
 

@@ -57,7 +57,7 @@ class ScrapedLookVertxTest {
 
         assertThat(ended.err()).isEmpty();
         assertThat(ended.code()).isZero();
-        assertThat(ended.out()).contains("kv/m0: answers after ");
+        assertThat(ended.out()).contains("kv/m0: responded after ");
         assertThat(good.requests()).hasSize(1);
         assertThat(good.isLeftAlone()).isTrue();
     }
@@ -122,12 +122,13 @@ class ScrapedLookVertxTest {
         Ended ended = check("discover: {file-sd: [\"*.json\"]}");
 
         assertThat(ended.out())
-                .contains("kv: 1 member discovered", "bad_address", "kv/127.0.0.1:" + found.port() + ": answers");
+                .contains("kv: 1 member discovered", "bad_address", "kv/127.0.0.1:" + found.port() + ": responded");
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
     }
 
     @Test
     void theHelpNamesTheExitCodes() {
-        assertThat(cli.run("check", "--help").out()).contains("--live", "1   With --live: a target gives no page");
+        assertThat(cli.run("check", "--help").out())
+                .contains("--live", "1   With --live: a scrape or discovery failed");
     }
 }

@@ -57,7 +57,7 @@ class InspectCommandTest {
                         page + ": 5 samples in 7 lines and " + Files.size(Path.of(page)) + " bytes, 1 malformed line",
                         "malformed line 3 (bad_value): bad line here",
                         "found leads: 1, committee, from up",
-                        "missing bonds, wanted: bonds_active; blinds bond-missing, partition");
+                        "missing bonds, requires bonds_active; cannot evaluate bond-missing, partition");
     }
 
     @Test
@@ -84,7 +84,7 @@ class InspectCommandTest {
         assertThat(ended.errLines())
                 .singleElement()
                 .asString()
-                .contains(page + " is not exposition text (bad_body)", "line 1", "<!DOCTYPE html>");
+                .contains(page + " is not in Prometheus format (bad_body)", "line 1", "<!DOCTYPE html>");
     }
 
     @Test
@@ -92,7 +92,7 @@ class InspectCommandTest {
         Ended ended = cli.run("inspect", directory.resolve("nothing.prom").toString(), "--samples");
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines()).singleElement().asString().contains("nothing.prom", "give a readable file");
+        assertThat(ended.errLines()).singleElement().asString().contains("nothing.prom", "file not found");
         assertThat(cli.run("inspect", directory.toString(), "--samples").code()).isEqualTo(ExitCode.FAILED);
     }
 
@@ -107,7 +107,7 @@ class InspectCommandTest {
         assertThat(cli.run("inspect", page, "--profile", "fak").errLines())
                 .singleElement()
                 .asString()
-                .contains("no profile 'fak'; choose one of fake");
+                .contains("unknown profile 'fak'; choose one of fake");
         assertThat(cli.run("inspect", page, "--profile", "fake", "--role", "x").code())
                 .isEqualTo(ExitCode.USAGE);
     }

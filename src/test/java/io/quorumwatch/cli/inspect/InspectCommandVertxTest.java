@@ -62,7 +62,7 @@ class InspectCommandVertxTest {
                 .end());
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines()).singleElement().asString().contains("answers with status 302");
+        assertThat(ended.errLines()).singleElement().asString().contains("returned HTTP 302");
     }
 
     @Test
@@ -90,7 +90,7 @@ class InspectCommandVertxTest {
         Ended ended = cli.run("inspect", "http://:/", "--samples");
 
         assertThat(ended.code()).isEqualTo(ExitCode.USAGE);
-        assertThat(ended.errLines()).singleElement().asString().contains("is no address");
+        assertThat(ended.errLines()).singleElement().asString().contains("is not a valid URL");
     }
 
     @Test
@@ -98,7 +98,7 @@ class InspectCommandVertxTest {
         Ended ended = cli.run("inspect", "http://nobody.invalid/metrics", "--samples");
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines()).singleElement().asString().contains("no host of that name");
+        assertThat(ended.errLines()).singleElement().asString().contains("unknown host");
     }
 
     @Test
@@ -128,7 +128,7 @@ class InspectCommandVertxTest {
         assertThat(ended.errLines())
                 .singleElement()
                 .asString()
-                .contains("does the member speak TLS?")
+                .contains("check that the member uses TLS")
                 .doesNotContain("Exception");
     }
 
@@ -143,7 +143,7 @@ class InspectCommandVertxTest {
 
         assertThat(ended.code()).isZero();
         assertThat(asked).hasValue("/m@x?a=b Basic YWRhOmh1bnRlcjI=");
-        assertThat(ended.out()).startsWith("http://127.0.0.1:" + port + "/m@x?a=b: ");
+        assertThat(ended.out()).startsWith("http://127.0.0.1:" + port + "/REDACTED?REDACTED: ");
     }
 
     @ParameterizedTest

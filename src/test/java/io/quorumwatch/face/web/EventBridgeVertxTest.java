@@ -120,7 +120,7 @@ class EventBridgeVertxTest {
                 quiet.awaitText("\u0089\u0000");
                 quiet.pong();
             }
-            assertThat(quiet.lastWords()).endsWith("no answer to ping");
+            assertThat(quiet.lastWords()).endsWith("ping timeout");
         }
     }
 

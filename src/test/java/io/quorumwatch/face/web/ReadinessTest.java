@@ -34,10 +34,10 @@ class ReadinessTest {
         ClusterLedger ledger = new ClusterLedger(PAIR, START);
         show(ledger, START);
         assertThat(Readiness.of(views, START).missing())
-                .containsExactly("acme/a: not looked at", "acme/b: not looked at");
+                .containsExactly("acme/a: not scraped yet", "acme/b: not scraped yet");
         ledger.hear(Reading.of("a").reading());
         show(ledger, START);
-        assertThat(Readiness.of(views, START).missing()).containsExactly("acme/b: not looked at");
+        assertThat(Readiness.of(views, START).missing()).containsExactly("acme/b: not scraped yet");
     }
 
     @Test
@@ -67,10 +67,10 @@ class ReadinessTest {
     @Test
     void givesUpADiscoveryThatFindsNobody() {
         show(new ClusterLedger(Committee.named("acme", List.of()), START), START);
-        assertThat(Readiness.of(views, START.plusSeconds(30)).missing()).containsExactly("acme: no member found");
+        assertThat(Readiness.of(views, START.plusSeconds(30)).missing()).containsExactly("acme: no members discovered");
         Readiness late = Readiness.of(views, START.plusSeconds(31));
         assertThat(late.ready()).isTrue();
-        assertThat(late.givenUp()).containsExactly("acme: no member found");
+        assertThat(late.givenUp()).containsExactly("acme: no members discovered");
     }
 
     private void show(ClusterLedger ledger, Instant now) {

@@ -6,7 +6,7 @@ const DEADLINE = 5_000;
 /** The answer to one question, or null where there is none such. Paths are relative, so that the page works behind any prefix. */
 export async function ask(path, method = 'GET') {
   const answer = await fetch(path, { method, signal: AbortSignal.timeout(DEADLINE) }).catch((failure) => {
-    throw failure.name === 'TimeoutError' ? failure : new Error('it cannot be reached');
+    throw failure.name === 'TimeoutError' ? failure : new Error('connection failed');
   });
   // A component that is not ready is answered with 503, and its reasons.
   if (answer.status === 404) {
@@ -66,7 +66,7 @@ export class Agent {
       if (look !== this.#looks) {
         return;
       }
-      this.failure = failure.name === 'TimeoutError' ? `nothing came within ${DEADLINE / 1000} s` : failure.message;
+      this.failure = failure.name === 'TimeoutError' ? `timed out after ${DEADLINE / 1000} s` : failure.message;
     }
     this.#timer = setTimeout(() => this.look(), this.picture?.overview.clusters.length > SLOW_FROM ? 5_000 : 1_000);
     this.changed();

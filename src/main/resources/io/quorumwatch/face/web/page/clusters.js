@@ -28,11 +28,11 @@ export function clusterList(clusters, chosen, changed) {
       ? html`<input type="search" placeholder="Find a cluster" aria-label="Find a cluster" @input=${type}>`
       : nothing}
     <div class="wide"><table class="clusters">
-      <thead><tr><th>cluster<th>status<th>members<th>leader<th>may fail</tr></thead>
+      <thead><tr><th>cluster<th>status<th>members<th>leader<th>failure tolerance</tr></thead>
       <tbody>${found.slice(0, SHOWN).map((cluster) => row(cluster, cluster.name === chosen))}</tbody>
     </table></div>
     ${found.length > SHOWN ? html`<p>${found.length - SHOWN} more are not shown.</p>` : nothing}
-    ${found.length ? nothing : html`<p>None is called so.</p>`}
+    ${found.length ? nothing : html`<p>No matching clusters.</p>`}
   </section>`;
 }
 

@@ -21,29 +21,32 @@ const inOrder = (one, other) => byName(one.name, other.name);
 
 function margin({ looked, votes, quorum_lost: lost, failure_tolerance: tolerance }) {
   if (!looked) {
-    return 'The first look has not ended yet.';
+    return 'Waiting for the first scrape.';
   }
   if (votes === 0) {
     return nothing;
   }
   if (lost) {
-    return html`<b>No majority is connected.</b>`;
+    return html`<b>Quorum is lost.</b>`;
   }
   if (tolerance === null) {
-    return 'How many more members may fail is not known.';
+    return 'Failure tolerance is unknown.';
   }
-  return tolerance === 0 ? html`<b>No more member may fail.</b>` : `${tolerance} more may fail.`;
+  return tolerance === 0 ? html`<b>One more failure will lose quorum.</b>` : `Tolerates ${tolerance} failure${tolerance === 1 ? '' : 's'}.`;
 }
 
 function tile(cluster, member, now, changed) {
   const lag = cluster.lag[member.name];
-  const part = member.state === 'unknown' ? 'answers' : member.state; // Not everybody has a part in a committee.
-  const state = member.up ? part : (member.failure ?? 'not seen yet');
-  return html`<li class="member ${member.up ? part : 'down'}">
+  const part = member.state === 'unknown' ? 'up' : member.state; // Not everybody has a part in a committee.
+  const state = member.up ? part : (member.failure ?? 'not scraped yet');
+  const affected =
+    cluster.findings.some((finding) => finding.state === 'firing' && finding.subject === member.name) ||
+    (cluster.leaders.length > 1 && cluster.leaders.includes(member.name));
+  return html`<li class="member ${member.up ? part : 'down'} ${affected ? 'affected' : ''}">
     <b>${member.name}</b> <span class="state">${state.replaceAll('_', ' ')}</span>
     <dl>
       ${entry('role', member.role)} ${entry('commit', member.signals['commit-index'])}
-      ${lag?.entries ? entry('behind', `${figure(lag.entries)} entries`) : nothing} ${member.up ? entry('bonds', member.signals.bonds) : nothing}
+      ${lag?.entries ? entry('behind', `${figure(lag.entries)} entries`) : nothing} ${member.up ? entry('peers', member.signals.bonds) : nothing}
       ${member.up ? nothing : entry('last seen', member.last_seen_at ? `${span(now - Date.parse(member.last_seen_at))} ago` : 'never')}
     </dl>
     ${member.error ? html`<p class="error">${member.error}</p>` : nothing}
@@ -76,19 +79,22 @@ const inWords = (advice) => {
     return `No: ${advice.blocking.join(', ') || advice.reason.replaceAll('-', ' ')}.`;
   }
   return advice.reason === 'already-down'
-    ? 'Yes, it is down already: start it.'
-    : `Yes, it may be restarted${advice.leads ? '; it leads, so another is elected first' : ''}.`;
+    ? 'Yes. It is already down; start it.'
+    : `Yes${advice.leads ? ', but it is the leader, so expect an election' : ''}.`;
 };
 
 /** Each row is what a member says of its links; a link may be up on one side only. */
 function links(cluster) {
+  const linked = ({ name }) => cluster.links[name] || Object.values(cluster.links).some((peers) => name in peers);
+  // Select by role, so that a member that was never reached still gets a row.
+  const roles = new Set(cluster.members.filter(linked).map((member) => member.role));
   const names = cluster.members
+    .filter((member) => roles.has(member.role))
     .map((member) => member.name)
-    .filter((name) => cluster.links[name] || Object.values(cluster.links).some((peers) => name in peers))
     .sort(byName);
   return names.length > 1
     ? html`<details open>
-        <summary>Links</summary>
+        <summary>Peer connections</summary>
         <div class="wide">
           <table class="links">
             <thead><tr><td></td>${names.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
@@ -105,21 +111,21 @@ function link(cluster, name, peer) {
   }
   const up = cluster.links[name]?.[peer];
   const [kind, sign, words] =
-    up === undefined ? ['unknown', '?', 'says nothing of its link to'] : up ? ['good', '✓', 'is linked to'] : ['bad', '✕', 'has no link to'];
+    up === undefined ? ['unknown', '?', 'has no data on its connection to'] : up ? ['good', '✓', 'is connected to'] : ['bad', '✕', 'is not connected to'];
   return html`<td class=${kind} title="${name} ${words} ${peer}">${sign}</td>`;
 }
 
 function findings(cluster, now) {
   if (!cluster.findings.length) {
-    return html`<p>Every condition that can be judged is judged, and nothing is wrong.</p>`;
+    return html`<p>All available checks pass.</p>`;
   }
   const wrong = cluster.findings.filter((finding) => finding.state !== 'unknown');
   const unknown = cluster.findings.filter((finding) => finding.state === 'unknown');
   return html`
-    ${wrong.length ? html`<h3>Findings</h3>${wide(wrong.sort(firingFirst).map((finding) => found(finding, now)))}` : nothing}
+    ${wrong.length ? html`<h3>Active conditions</h3>${wide(wrong.sort(firingFirst).map((finding) => found(finding, now)))}` : nothing}
     ${unknown.length
       ? html`<details>
-          <summary>Not judged now (${unknown.length})</summary>
+          <summary>Not evaluated (${unknown.length})</summary>
           ${wide(together(unknown, ({ condition, reason }) => [condition, reason]).map(notJudged))}
         </details>`
       : nothing}

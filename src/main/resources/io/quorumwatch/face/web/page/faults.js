@@ -20,22 +20,22 @@ export function faults(demo, changed) {
   };
   const active = demo.faults.filter((fault) => fault.active.length);
   return html`<section class="card">
-    <h2>Do something to it <small>this committee is simulated</small></h2>
+    <h2>Inject a fault <small>this cluster is simulated</small></h2>
     <p class="buttons">
       ${demo.faults.map(
         (fault) => html`<button
-          title="${fault.description}. To be expected: ${fault.expectation}"
+          title="${fault.description}. Expected: ${fault.expectation}"
           @click=${say(
             () => ask(`api/v1/demo/faults/${fault.fault}`, 'POST'),
-            (done) => `${done.fault} ${done.members.join(', ')}. To be expected: ${done.expectation}.`,
+            (done) => `${done.fault} ${done.members.join(', ')}. Expected: ${done.expectation}.`,
           )}
         >${fault.fault.replaceAll('-', ' ')}</button>`,
       )}
-      <button class="heal" @click=${say(() => ask('api/v1/demo/faults', 'DELETE'), () => 'Everything is healed.')}>Heal everything</button>
+      <button class="heal" @click=${say(() => ask('api/v1/demo/faults', 'DELETE'), () => 'All faults cleared.')}>Clear all faults</button>
     </p>
     <p role="status">${said}</p>
     ${active.length
-      ? html`<p>Done now: ${active
+      ? html`<p>Active faults: ${active
           .map((fault) => `${fault.fault} ${fault.active.map((place) => place.members.join(', ')).join('; ')}`)
           .join(' · ')}</p>`
       : nothing}

@@ -59,13 +59,13 @@ const begun = ({ findings, opened_at: openedAt }) =>
 const causes = ({ id, causes: [first, ...others] }, now) =>
   html`${cause(first, now)}
   ${others.length
-    ? folding(`${id} others`, '', `What else it may be (${others.length})`, () => others.map((other) => cause(other, now)))
+    ? folding(`${id} others`, '', `Other causes (${others.length})`, () => others.map((other) => cause(other, now)))
     : nothing}`;
 
 /** Why nobody is told of a condition by itself. */
 const HELD_BACK = {
-  'planned-work': ', part of declared work: nobody is told',
-  'universe-incident': ', paged for the whole universe',
+  'planned-work': ', silenced by a maintenance window',
+  'universe-incident': ', inhibited by universe-incident',
 };
 
 function finding(findings, now) {
@@ -73,7 +73,7 @@ function finding(findings, now) {
   const earliest = findings.map((each) => each.since).sort()[0];
   return html`<li class=${firing ? 'firing' : 'calm'}>
     <b>${condition}</b>${ofWhom(findings.map((each) => each.subject))}
-    <small>${firing ? since(earliest, now) : 'has ended'}${HELD_BACK[heldBackBy]}</small>
+    <small>${firing ? since(earliest, now) : 'resolved'}${HELD_BACK[heldBackBy]}</small>
     <span class="meaning">${conditions[condition]}</span>
   </li>`;
 }
@@ -82,12 +82,12 @@ function finding(findings, now) {
 const UNKNOWN = 'unknown';
 
 const called = (name, subjects) =>
-  name === UNKNOWN && subjects.length ? `unknown, look at ${names(subjects)} first` : `${name}${ofWhom(subjects)}`;
+  name === UNKNOWN && subjects.length ? `unknown, check ${names(subjects)} first` : `${name}${ofWhom(subjects)}`;
 
 const cause = ({ cause: name, subjects, likelihood, for: speaksFor, against, unknown, next }, now) =>
   html`<div class="cause">
     <h3><small>Cause</small> ${called(name, subjects)} <small>${name === UNKNOWN ? nothing : likelihood.replaceAll('_', ' ')}</small></h3>
-    ${facts('for', speaksFor, now)} ${facts('against', against, now)} ${facts('not known', unknown, now)}
+    ${facts('evidence', speaksFor, now)} ${facts('against', against, now)} ${facts('unknown', unknown, now)}
     ${next ? html`<p class="next"><b>Next</b> <span>${step(next)}</span></p>` : nothing}
   </div>`;
 

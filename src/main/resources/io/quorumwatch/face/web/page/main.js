@@ -21,25 +21,25 @@ const agent = new Agent(choose, draw);
 function draw() {
   const { picture, failure } = agent;
   if (!picture) {
-    render(html`<main><p class="lost">The agent cannot be asked: ${failure}</p></main>`, document.body);
+    render(html`<main><p class="lost">Cannot reach the agent: ${failure}</p></main>`, document.body);
     return;
   }
   const now = agent.now();
   const { overview, itself, incidents, blindSpots, cluster } = picture;
   // What was ready when the agent fell silent need not be so any more.
-  const status = failure ? 'no_answer' : overview.status;
+  const status = failure ? 'unreachable' : overview.status;
   render(
     html`
       ${header(status, itself, incidents, now)}
       ${failure
         ? html`<p class="lost" role="alert">
-            <b>No answer from the agent for ${span(now - Date.parse(overview.generated_at))}</b> (${failure}).
-            What stands below is how things were then.
+            <b>No response from the agent for ${span(now - Date.parse(overview.generated_at))}</b> (${failure}).
+            The data below is stale.
           </p>`
         : nothing}
       <main class=${failure ? 'old' : ''}>
         ${openIncidents(incidents, now)} ${clusterList(overview.clusters, cluster?.name, draw)}
-        ${cluster ? committee(cluster, now, draw) : html`<p class="card">No cluster is watched.</p>`}
+        ${cluster ? committee(cluster, now, draw) : html`<p class="card">No clusters are configured.</p>`}
         ${cluster ? rounds(cluster, picture.rounds, now) : nothing} ${faults(picture.faults, () => agent.look())}
         ${pastIncidents(incidents, now)} ${blind(blindSpots)}
       </main>
@@ -62,11 +62,11 @@ const troubles = ({ components }, incidents) =>
   );
 
 const trouble = ({ reason, details: { error, lost } = {}, since: begun }, now) =>
-  html`<p class="itself">The agent itself: <b>${reason}</b> ${error ?? lost?.join(', ')} ${since(begun, now)}</p>`;
+  html`<p class="itself">Agent: <b>${reason}</b> ${error ?? lost?.join(', ')} ${since(begun, now)}</p>`;
 
 const header = (status, itself, incidents, now) =>
   html`<header>
-    <h1><span role="status">${statusBadge(status)}</span></h1>
+    <h1>Quorumwatch <span role="status">${statusBadge(status)}</span></h1>
     <span>${itself.details.agent}</span>
     ${moment(new Date(now).toISOString(), now)} UTC
     ${troubles(itself, incidents).map((component) => trouble(component, now))}
@@ -75,7 +75,7 @@ const header = (status, itself, incidents, now) =>
 const blind = (spots) =>
   spots.length
     ? html`<details class="card">
-        <summary>What cannot be judged</summary>
+        <summary>Blind spots</summary>
         <div class="wide"><table>
           <tbody>${together(spots, ({ watched, conditions, reason, remedy }) => [watched, conditions, reason, remedy]).map(
             (same) => html`<tr>

@@ -5,18 +5,19 @@ import uPlot from './uplot.js';
 import { figure, span } from './words.js';
 
 const HEIGHT = 180;
+const BUCKET_MS = 10_000;
 
 /** The figures of the last round, and a place for the curves that `drawRounds` fills. */
 export function rounds(cluster, history, now) {
   const { finalized, last_finalized_at: last, participants } = cluster.rounds;
   if (finalized === null && !history.length) {
-    return nothing; // It has none, like etcd.
+    return nothing; // The profile has no rounds.
   }
   return html`<section class="card">
     <h2>Rounds</h2>
     <p>
-      ${last ? `The last was finalized ${span(now - Date.parse(last))} ago` : 'None has been finalized since the agent looks'}${
-        participants === null ? nothing : `, with ${figure(participants)} taking part`}.
+      ${last ? `Last round finalized ${span(now - Date.parse(last))} ago` : 'No round finalized since the agent started'}${
+        participants === null ? nothing : `, with ${figure(participants)} participant${participants === 1 ? '' : 's'}`}.
     </p>
     <div>
       <div id="seconds"></div>
@@ -33,9 +34,21 @@ let end = 0;
 /** Draws the curves where `rounds` has made place for them. */
 export function drawRounds(history, now) {
   end = now / 1000;
-  const times = history.map((round) => Date.parse(round.at) / 1000);
-  draw('seconds', 'seconds for a round', times, history.map((round) => round.interval_seconds));
-  draw('participants', 'participants', times, history.map((round) => round.participants));
+  const points = withGaps(history);
+  const times = points.map((round) => Date.parse(round.at) / 1000);
+  draw('seconds', 'Round interval (s)', times, points.map((round) => round.interval_seconds));
+  draw('participants', 'Participants', times, points.map((round) => round.participants));
+}
+
+/**
+ * Breaks the line where rounds stalled, so that an outage is not drawn as a ramp.
+ * @param {{at: string, interval_seconds: ?number, participants: ?number}[]} history
+ */
+function withGaps(history) {
+  const steps = history.map((round, i) => (i ? Date.parse(round.at) - Date.parse(history[i - 1].at) : 0));
+  const usual = Math.max(BUCKET_MS, [...steps].sort((a, b) => a - b)[Math.floor(steps.length / 2)]);
+  const gapBefore = ({ at }) => ({ at: new Date(Date.parse(at) - 1).toISOString(), interval_seconds: null, participants: null });
+  return history.flatMap((round, i) => (steps[i] > 2.5 * usual ? [gapBefore(round), round] : [round]));
 }
 
 function draw(id, label, times, values) {
@@ -71,6 +84,7 @@ function options(label, place) {
   return {
     width: place.clientWidth,
     height: HEIGHT,
+    title: label,
     scales: {
       x: { range: (_, first, last) => [first, Math.max(last, end)] },
       y: { range: (_, lowest, highest) => [0, Math.max(1, highest * 1.1)] },

@@ -70,13 +70,13 @@ export const byName = (one, other) => one.localeCompare(other, 'en', { numeric: 
 /** The members among some subjects; null stands for the whole cluster. */
 export const names = (subjects) => subjects.filter(Boolean).sort(byName).join(', ');
 
-/** Whom some findings are about: ` of server-1, server-2`, or nothing when they are about the whole cluster. */
-export const ofWhom = (subjects) => (names(subjects) ? ` of ${names(subjects)}` : '');
+/** Whom some findings are about: ` on server-1, server-2`, or nothing when they are about the whole cluster. */
+export const ofWhom = (subjects) => (names(subjects) ? ` on ${names(subjects)}` : '');
 
 /** A figure of some evidence, for people. */
 export function figure(value) {
   if (value === null || value === undefined) {
-    return 'not known';
+    return 'unknown';
   }
   if (Array.isArray(value)) {
     return value.length ? value.map(figure).join(', ') : 'none';
