@@ -10,9 +10,7 @@
  * thrown as a {@link io.quorumwatch.cli.console.CommandFailure} that says in one line what to do about it. So each command runs in a
  * unit test.
  *
- * <p>Only the command that was asked for is made. And because picocli alone takes about 0.4 s of processor time before it has read
- * its first argument, as much as half of what a bare server needs until it serves, a command that is started under a watchdog may
- * understand its usual arguments without it: see {@link io.quorumwatch.cli.PlainCommand}.
+ * <p>Only the requested command is instantiated.
  *
  * <p>To add a command: write its class, name it in {@link io.quorumwatch.cli.Commands}, and list its exit codes in its help.
  */

@@ -6,9 +6,6 @@ import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -29,10 +26,9 @@ class CliTest {
             });
 
     @Command(description = "Greets.")
-    private static final class Greet implements PlainCommand {
+    private static final class Greet implements Callable<Integer> {
 
         private final Console console;
-        private boolean plain;
 
         @Option(names = "--name", required = true)
         private @Nullable String name;
@@ -42,16 +38,8 @@ class CliTest {
         }
 
         @Override
-        public boolean takes(List<String> arguments) {
-            Map<String, String> options = PlainOptions.read(arguments, Set.of("--name"));
-            name = options == null ? null : options.get("--name");
-            plain = name != null;
-            return plain;
-        }
-
-        @Override
         public Integer call() {
-            console.out().println("hello " + name + (plain ? ", plainly" : ""));
+            console.out().println("hello " + name);
             return ExitCode.OK;
         }
     }
@@ -77,13 +65,6 @@ class CliTest {
     @Test
     void runsTheCommandAlone() {
         assertThat(cli.run("greet", "--name=-world")).isEqualTo(new Ended(0, "hello -world\n", ""));
-    }
-
-    @Test
-    void usualArgumentsAreTakenWithoutPicocli() {
-        Ended plainly = new Ended(0, "hello world, plainly\n", "");
-        assertThat(cli.run("greet", "--name", "world")).isEqualTo(plainly);
-        assertThat(cli.run("greet", "--name=world")).isEqualTo(plainly);
     }
 
     @Test

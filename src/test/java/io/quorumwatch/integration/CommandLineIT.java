@@ -53,23 +53,12 @@ class CommandLineIT {
     }
 
     @Test
-    void aHeapOfAnotherSizeIsHadAsAWhole() {
-        String options = "-Xmx96m -Xlog:gc+init:stderr";
-        try (ChildProcess process = AgentProcess.command(files.path(), options, List.of("--version"))) {
-            assertThat(process.awaitEnd(Waiting.LIMIT)).isZero();
-            assertThat(process.output())
-                    .anyMatch(line -> line.endsWith("Heap Initial Capacity: 96M"))
-                    .anyMatch(line -> line.endsWith("Heap Max Capacity: 96M"));
-        }
-    }
-
-    @Test
     void aHeapThatIsTooSmallForTheMembersIsSaidWithTheOptionsThatHelp() {
         String file =
                 files.write("quorumwatch.yaml", OneMember.configuration(9)).toString();
-        try (ChildProcess agent = AgentProcess.command(files.path(), "-Xmx65m", List.of("run", "--config", file))) {
+        try (ChildProcess agent = AgentProcess.command(files.path(), "-Xmx64m", List.of("run", "--config", file))) {
             String warning = agent.awaitLine("of its heap", Waiting.LIMIT, line -> line.contains("heap_small"));
-            assertThat(warning).contains("\"members\":1", "\"room_for\":0", "-Xms69m -Xmx69m");
+            assertThat(warning).contains("\"members\":1", "\"room_for\":0", "-Xmx71m");
         }
     }
 

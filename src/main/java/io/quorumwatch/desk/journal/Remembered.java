@@ -40,8 +40,11 @@ public record Remembered(Instant until, Collection<ClusterMemory> clusters, List
     /** What was true in those of these clusters that are the same, by cluster. */
     public Map<String, List<Verdict>> standing(Collection<WatchPlan> plans) {
         Map<String, List<Verdict>> standing = new HashMap<>();
+        Map<String, WatchPlan> byName = new HashMap<>();
+        plans.forEach(plan -> byName.put(plan.watched(), plan));
         for (ClusterMemory memory : clusters) {
-            if (plans.stream().anyMatch(memory::isOf)) {
+            WatchPlan plan = byName.get(memory.watched());
+            if (plan != null && memory.isOf(plan)) {
                 standing.put(memory.watched(), memory.standing());
             }
         }

@@ -78,9 +78,9 @@ final class FrontDoor implements Handler<HttpServerRequest> {
         boolean reads = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
         Answer aggregate = reads && uri.equals("/health") ? health.aggregateAtOnce() : null;
         if (aggregate != null) {
-            aggregate.to(request);
+            aggregate.to(request.routed(uri));
         } else if (reads && uri.equals("/livez")) {
-            ProbeRoutes.ALIVE.to(request);
+            ProbeRoutes.ALIVE.to(request.routed(uri));
         } else {
             Answer.guard(request.response());
             router.handle(request);

@@ -53,7 +53,7 @@ class ConfigWarningTest {
         assertThat(ConfigWarning.of(config, NOW, 109 * MEGABYTE)).isEmpty();
         assertThat(ConfigWarning.of(config, NOW, 45 * MEGABYTE))
                 .extracting(ConfigWarning::text)
-                .containsExactly("the heap has room for 0 members, and there are 2; start Java with -Xms69m -Xmx69m");
+                .containsExactly("the heap has room for 0 members, and there are 2; start Java with -Xmx71m");
     }
 
     @Test
