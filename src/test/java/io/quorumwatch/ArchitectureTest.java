@@ -25,7 +25,8 @@ class ArchitectureTest {
             .importPackages("io.quorumwatch");
 
     private static void onlyKnows(String who, String... whom) {
-        String[] allowed = new String[whom.length + 1];
+        String[] allowed = new String[whom.length + 2];
+        allowed[whom.length + 1] = in("internal");
         allowed[0] = in(who);
         for (int i = 0; i < whom.length; i++) {
             allowed[i + 1] = in(whom[i]);
@@ -87,6 +88,34 @@ class ArchitectureTest {
     void causesAreFoundByEvidenceAlone() {
         onlyKnows("desk.evidence", "bus", "catalogue", "config", "time");
         onlyKnows("desk.diagnosis", "bus", "catalogue", "config", "time", "desk.evidence");
+    }
+
+    @Test
+    void vertxInternalsAreConfinedToOnePackage() {
+        onlyKnows("internal");
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(in("internal"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("io.vertx..impl..", "io.vertx..internal..")
+                .because("they may change in any Vert.x release")
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheExecutableNeedsTheOptionalDependencies() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(in("cli"))
+                .and()
+                .haveNameNotMatching(
+                        ".*\\.(Quorumwatch|Logging|DroppingAppender|LogFields|LogText|\\w+LogEncoder)(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("ch.qos..", "picocli..", "io.prometheus.metrics.instrumentation..", in("cli"))
+                .because("a host application does not have them")
+                .check(CLASSES);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.internal.PemStores;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.impl.KeyStoreHelper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,8 +11,6 @@ import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
-import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +35,7 @@ public final class Pem {
     public static KeyStore authorities(Path file) throws IOException {
         Buffer content = content(file);
         try {
-            return KeyStoreHelper.loadCA(Stream.of(content));
+            return PemStores.trustStore(content);
         } catch (Exception broken) {
             throw new IOException("no PEM certificates found", broken);
         }
@@ -67,9 +65,9 @@ public final class Pem {
             return null;
         }
         try {
-            KeyStore store = KeyStoreHelper.loadKeyCert(List.of(content(file)), List.of(content(certificates)));
+            KeyStore store = PemStores.keyStore(content(file), content(certificates));
             String alias = store.aliases().nextElement();
-            PrivateKey key = (PrivateKey) store.getKey(alias, KeyStoreHelper.DUMMY_PASSWORD.toCharArray());
+            PrivateKey key = (PrivateKey) store.getKey(alias, PemStores.password());
             if (belong(key, store.getCertificate(alias).getPublicKey())) {
                 return file;
             }

@@ -1,7 +1,9 @@
 package io.quorumwatch.face.web;
 
+import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.desk.health.HealthSnapshot;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -44,11 +46,13 @@ final class EventBridge implements Routes {
 
     private final Vertx vertx;
     private final OpenSockets sockets;
+    private final HealthSnapshot health;
     private final Subscriptions subscriptions;
     private @Nullable Object lastBody;
     private @Nullable JsonObject lastJson;
 
-    EventBridge(Vertx vertx, WebLimits limits, OpenSockets sockets) {
+    EventBridge(Vertx vertx, WebLimits limits, OpenSockets sockets, HealthSnapshot health) {
+        this.health = health;
         this.vertx = vertx;
         this.sockets = sockets;
         subscriptions = new Subscriptions(limits);
@@ -103,13 +107,27 @@ final class EventBridge implements Routes {
                 // The bridge itself refuses what is not public, and nothing is kept of it.
                 yield !PUBLIC.matcher(address).matches() || subscriptions.begin(event.socket(), address);
             }
+            case REGISTERED -> {
+                if (addressOf(event).equals(Addresses.HEALTH)) {
+                    sendCurrentHealth(event);
+                }
+                yield true;
+            }
             case UNREGISTER -> {
                 subscriptions.end(event.socket(), addressOf(event));
                 yield true;
             }
-            case RECEIVE -> translated(event);
+            case RECEIVE -> translated(event, event.getRawMessage());
             default -> true;
         };
+    }
+
+    /** Reports are published only on change, so a new subscriber would otherwise have to wait for one. */
+    private void sendCurrentHealth(BridgeEvent event) {
+        JsonObject envelope = JsonObject.of("type", "rec", "address", Addresses.HEALTH, "body", health.report());
+        if (translated(event, envelope)) {
+            var unused = event.socket().write(envelope.toBuffer());
+        }
     }
 
     private static String addressOf(BridgeEvent event) {
@@ -118,8 +136,7 @@ final class EventBridge implements Routes {
     }
 
     /** The bus carries records, the bridge can write only JSON: the message is put into its JSON form on its way out. */
-    private boolean translated(BridgeEvent event) {
-        JsonObject envelope = event.getRawMessage();
+    private boolean translated(BridgeEvent event, JsonObject envelope) {
         if (!(envelope.getValue("body") instanceof BusMessage body)) {
             return false;
         }

@@ -1,9 +1,9 @@
 package io.quorumwatch.face.web;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
-import io.vertx.core.internal.http.WebSocketInternal;
 
 /** One WebSocket: whether it keeps up, whether it is alive, and the end of it when it is not. Used from its event loop. */
 final class OpenSocket {
@@ -56,6 +56,6 @@ final class OpenSocket {
     }
 
     private ChannelHandlerContext channel() {
-        return ((WebSocketInternal) socket).channelHandlerContext();
+        return VertxInternals.channel(socket);
     }
 }

@@ -1,12 +1,10 @@
 package io.quorumwatch.face.web;
 
-import io.vertx.core.Future;
+import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
-import io.vertx.core.internal.http.HttpServerRequestInternal;
-import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +32,9 @@ final class OpenSockets {
     /** The router's way in, that notices which requests become WebSockets. */
     Handler<HttpServerRequest> watching(Handler<HttpServerRequest> router) {
         return request -> router.handle(
-                request.canUpgradeToWebSocket() ? new Watched((HttpServerRequestInternal) request) : request);
+                request.canUpgradeToWebSocket()
+                        ? VertxInternals.onUpgrade(request, socket -> opened(request.connection(), socket))
+                        : request);
     }
 
     /** The WebSocket that this connection has become; null when it has not, or is closed. */
@@ -48,22 +48,12 @@ final class OpenSockets {
         return List.copyOf(open.values());
     }
 
-    private final class Watched extends HttpServerRequestWrapper {
-
-        Watched(HttpServerRequestInternal request) {
-            super(request);
-        }
-
-        @Override
-        public Future<ServerWebSocket> toWebSocket() {
-            return super.toWebSocket().onSuccess(socket -> {
-                OpenSocket opened = new OpenSocket(socket, unsentBytes);
-                open.put(connection(), opened);
-                opened.whenGone(() -> {
-                    open.remove(connection());
-                    gone.run();
-                });
-            });
-        }
+    private void opened(HttpConnection connection, ServerWebSocket socket) {
+        OpenSocket opened = new OpenSocket(socket, unsentBytes);
+        open.put(connection, opened);
+        opened.whenGone(() -> {
+            open.remove(connection);
+            gone.run();
+        });
     }
 }

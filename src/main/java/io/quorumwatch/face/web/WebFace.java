@@ -151,7 +151,7 @@ public final class WebFace extends VerticleBase {
     private Router router(HealthPages pages) {
         Router router = Router.router(vertx);
         Refusals.mount(router);
-        EventBridge bridge = new EventBridge(vertx, settings.limits(), sockets);
+        EventBridge bridge = new EventBridge(vertx, settings.limits(), sockets, sources.health());
         routes(vertx, new HealthRoutes(pages), probes, bridge, sources, clock).forEach(routes -> routes.mount(router));
         sources.more().forEach(routes -> routes.mount(router));
         return router;

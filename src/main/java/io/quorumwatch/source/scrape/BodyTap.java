@@ -8,8 +8,8 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
+import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.impl.HttpClientConnection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +31,8 @@ final class BodyTap extends ChannelInboundHandlerAdapter {
     /** The tap of a new connection; one that never opens when it is a connection that has no such place. */
     static BodyTap of(HttpConnection connection) {
         BodyTap tap = new BodyTap();
-        if (connection instanceof HttpClientConnection known) {
-            ChannelHandlerContext vertx = known.channelHandlerContext();
+        ChannelHandlerContext vertx = VertxInternals.channel(connection);
+        if (vertx != null) {
             vertx.pipeline().addBefore(vertx.name(), null, tap);
         }
         return tap;

@@ -2,13 +2,12 @@ package io.quorumwatch.source.scrape;
 
 import io.netty.util.NetUtil;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpConnectOptions;
-import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
@@ -49,9 +48,7 @@ final class MemberAddresses {
         if (isOne || !NO_WAY.contains(LookError.whileConnecting(first, false).reason())) {
             return Future.failedFuture(first);
         }
-        Promise<List<InetSocketAddress>> all = Promise.promise();
-        ((VertxInternal) vertx).nameResolver().resolveAll(host, all::handle);
-        return all.future();
+        return VertxInternals.resolveAll(vertx, host);
     }
 
     private Future<HttpClientConnection> tryAll(

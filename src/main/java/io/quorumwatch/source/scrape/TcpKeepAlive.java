@@ -1,10 +1,11 @@
 package io.quorumwatch.source.scrape;
 
 import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
+import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.impl.HttpClientConnection;
 import jdk.net.ExtendedSocketOptions;
 
 /**
@@ -25,9 +26,9 @@ final class TcpKeepAlive {
     private TcpKeepAlive() {}
 
     static void enable(HttpConnection connection) {
-        if (connection instanceof HttpClientConnection known
-                && known.channelHandlerContext().channel().isOpen()) {
-            ChannelConfig socket = known.channelHandlerContext().channel().config();
+        ChannelHandlerContext netty = VertxInternals.channel(connection);
+        if (netty != null && netty.channel().isOpen()) {
+            ChannelConfig socket = netty.channel().config();
             socket.setOption(ChannelOption.SO_KEEPALIVE, true);
             if (CAN_BE_TIMED) {
                 socket.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), IDLE_SECONDS);

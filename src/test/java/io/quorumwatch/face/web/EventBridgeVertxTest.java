@@ -55,10 +55,10 @@ class EventBridgeVertxTest {
     }
 
     @Test
-    void deliversTheHealthReport() throws Exception {
+    void sendsTheCurrentHealthToANewSubscriber() throws Exception {
         site.watching(Concern.LEADER).says(Saying.ok());
         WebSocket socket = subscribe("/eventbus/websocket", Addresses.HEALTH);
-        publishUntilHeard(Addresses.HEALTH, site.report());
+
         assertThat(next().getJsonObject("body").getString("status")).isEqualTo("ready");
         await(socket.close());
     }

@@ -2,12 +2,14 @@ package io.quorumwatch.face.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.desk.health.HealthSnapshot;
 import io.quorumwatch.desk.health.SetClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +81,11 @@ class OpenApiTest {
                             vertx,
                             new HealthRoutes(new HealthPages(sources.health(), vertx.getOrCreateContext())),
                             new ProbeRoutes(sources.clusters(), clock),
-                            new EventBridge(vertx, WebLimits.DEFAULT, new OpenSockets(1, () -> {})),
+                            new EventBridge(
+                                    vertx,
+                                    WebLimits.DEFAULT,
+                                    new OpenSockets(1, () -> {}),
+                                    new HealthSnapshot(Instant.EPOCH)),
                             sources,
                             clock)
                     .forEach(routes -> routes.mount(router));

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.desk.health.HealthSnapshot;
 import io.quorumwatch.desk.health.Saying;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
@@ -14,6 +15,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +51,7 @@ class SlowSubscriberVertxTest {
         WebLimits limits = new WebLimits(Duration.ofMinutes(10), 4096, 8192, 8, 8, 1000, UNSENT);
         OpenSockets sockets = new OpenSockets(UNSENT, gone::release);
         Router router = Router.router(vertx);
-        new EventBridge(vertx, limits, sockets).mount(router);
+        new EventBridge(vertx, limits, sockets, new HealthSnapshot(Instant.EPOCH)).mount(router);
         HttpServer server =
                 vertx.createHttpServer(ServerOptions.of(new WebSettings("127.0.0.1", 0, WebConfig.OPEN, limits)));
         port = await(server.requestHandler(sockets.watching(router)).listen()).actualPort();
