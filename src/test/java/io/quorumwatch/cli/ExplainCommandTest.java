@@ -119,7 +119,7 @@ class ExplainCommandTest {
         agent.says("/api/v1/incidents", 404, "{\"error\":\"not found\"}");
         Ended ended = cli.run("explain", "--url", agent.url());
         assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.errLines()).singleElement().asString().contains("no agent (status 404");
+        assertThat(ended.errLines()).singleElement().asString().contains("not a Quorumwatch agent (status 404");
     }
 
     @Test
@@ -127,6 +127,6 @@ class ExplainCommandTest {
         agent.close();
         Ended ended = cli.run("explain", "--url", agent.url());
         assertThat(ended.code()).isEqualTo(1);
-        assertThat(ended.errLines()).singleElement().asString().contains("no agent answers there");
+        assertThat(ended.errLines()).singleElement().asString().contains("cannot reach the agent");
     }
 }

@@ -208,7 +208,7 @@ class StatusCommandTest {
         assertThat(ended.errLines())
                 .singleElement()
                 .asString()
-                .startsWith("quorumwatch: " + agent.url() + ": no agent answers there (")
+                .startsWith("quorumwatch: " + agent.url() + ": cannot reach the agent (")
                 .contains("quorumwatch run --config FILE");
     }
 
@@ -219,7 +219,7 @@ class StatusCommandTest {
         Ended ended = ask();
         assertThat(ended.code()).isEqualTo(3);
         assertThat(ended.out()).isEmpty();
-        assertThat(ended.errLines()).singleElement().asString().contains("what answers there is no agent (status 200");
+        assertThat(ended.errLines()).singleElement().asString().contains("not a Quorumwatch agent (status 200");
     }
 
     @ParameterizedTest
@@ -240,7 +240,7 @@ class StatusCommandTest {
         assertThat(agent.asked()).first().isEqualTo("/health Basic " + pair);
         Ended refused = cli.run("status", "--url", "http://ada:secret@" + agent.hostAndPort());
         assertThat(refused.code()).isEqualTo(3);
-        assertThat(refused.err()).contains("refuses this user or password").doesNotContain("secret");
+        assertThat(refused.err()).contains("invalid username or password").doesNotContain("secret");
         assertThat(cli.run("status", "--url", "http://ada:sec ret@h").err()).doesNotContain("ret@");
     }
 
