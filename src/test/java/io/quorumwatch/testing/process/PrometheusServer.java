@@ -36,9 +36,11 @@ public final class PrometheusServer implements AutoCloseable {
     }
 
     /** Starts it with one job for all targets, which are hosts with ports, and returns when it is ready. */
-    public static PrometheusServer startOn(List<String> targets) {
-        return launch(SCRAPES + "  - {job_name: targets, static_configs: [{targets: [\""
-                + String.join("\", \"", targets) + "\"]}]}\n");
+    public static PrometheusServer startOn(List<String> targets, String keptSeries) {
+        return launch(
+                SCRAPES + "  - {job_name: targets, static_configs: [{targets: [\"" + String.join("\", \"", targets)
+                        + "\"]}], metric_relabel_configs: [{source_labels: [__name__], action: keep, regex: '"
+                        + keptSeries + "'}]}\n");
     }
 
     private static PrometheusServer launch(String text) {
