@@ -1,12 +1,10 @@
 package io.quorumwatch.time;
 
-import io.netty.channel.EventLoopGroup;
+import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.time.Duration;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +24,7 @@ public final class LoopLagProbe extends VerticleBase {
 
     /** How many event loops there are to sit on. */
     public static int loopsOf(Vertx vertx) {
-        EventLoopGroup loops = ((VertxInternal) vertx).nettyEventLoopGroup();
-        return (int) StreamSupport.stream(loops.spliterator(), false).count();
+        return VertxInternals.eventLoopCount(vertx);
     }
 
     @Override

@@ -45,6 +45,7 @@ final class ClusterSources {
             DiscoverySettings settings,
             Vertx vertx,
             WorkerExecutor disk,
+            DirectoryListings listings,
             AgentClock clock,
             Runnable changed) {
         this.config = config;
@@ -54,7 +55,8 @@ final class ClusterSources {
         this.disk = disk;
         this.changed = changed;
         Timers timers = Timers.of(vertx);
-        fileSource = new FileSource(new FilePatterns(config.fileSd(), config.directory()), new FileSdParser(targets));
+        fileSource = new FileSource(
+                new FilePatterns(config.fileSd(), config.directory(), listings), new FileSdParser(targets));
         fileLoop = new PollLoop(timers, clock, settings.filesEvery(), tick -> pollFiles());
         dnsLoop = new PollLoop(timers, clock, settings.dnsEvery(), tick -> askDns());
         filesLate = new Alarm(timers, clock, this::filesAreLate);
@@ -110,7 +112,7 @@ final class ClusterSources {
     }
 
     private void filesAreLate() {
-        filesSay(known(files).despite(unreadable("no answer in " + FILES_WITHIN.toSeconds() + " s")));
+        filesSay(known(files).despite(unreadable("read timed out after " + FILES_WITHIN.toSeconds() + " s")));
     }
 
     private DiscoveryProblem unreadable(String detail) {

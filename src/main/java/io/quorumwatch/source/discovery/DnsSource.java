@@ -127,7 +127,7 @@ final class DnsSource {
                         String.valueOf(answered.code())));
             }
             if (cause instanceof DnsNameResolverTimeoutException) {
-                return last.despite(new DiscoveryProblem(name, DiscoveryFailure.DNS_TIMEOUT, "no answer in time"));
+                return last.despite(new DiscoveryProblem(name, DiscoveryFailure.DNS_TIMEOUT, "query timed out"));
             }
             if (cause instanceof UnusableException incomplete) {
                 return last.despite(incomplete.in(name));

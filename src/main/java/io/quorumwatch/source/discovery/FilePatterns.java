@@ -2,8 +2,6 @@ package io.quorumwatch.source.discovery;
 
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -13,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Patterns of files, {@code *} in their last part only; relative ones start from the directory. Blocks. */
 final class FilePatterns {
@@ -20,11 +19,15 @@ final class FilePatterns {
     /** The most files of one pattern. */
     static final int MOST_FILES = 100;
 
-    private record Part(Path directory, Pattern name) {}
+    private record Part(
+            Path directory, String prefix, @Nullable Pattern wildcard) {}
 
     private final List<Part> parts = new ArrayList<>();
 
-    FilePatterns(List<String> patterns, Path directory) {
+    private final DirectoryListings listings;
+
+    FilePatterns(List<String> patterns, Path directory, DirectoryListings listings) {
+        this.listings = listings;
         for (String pattern : patterns) {
             int slash = pattern.lastIndexOf('/');
             Path folder = slash < 0
@@ -37,7 +40,14 @@ final class FilePatterns {
             for (String literal : name.split("\\*", -1)) {
                 regex.append(regex.isEmpty() ? "" : ".*").append(Pattern.quote(literal));
             }
-            parts.add(new Part(folder, Pattern.compile(regex.toString(), Pattern.DOTALL)));
+            int star = name.indexOf('*');
+            parts.add(
+                    star < 0
+                            ? new Part(folder, name, null)
+                            : new Part(
+                                    folder,
+                                    name.substring(0, star),
+                                    Pattern.compile(regex.toString(), Pattern.DOTALL)));
         }
     }
 
@@ -69,33 +79,29 @@ final class FilePatterns {
                 problems.add(new DiscoveryProblem(
                         part.directory().toString(),
                         DiscoveryFailure.UNREADABLE,
-                        unreadable.getClass().getSimpleName()));
+                        "cannot list the directory: " + unreadable));
             }
         }
         return new Matches(files, unlisted);
     }
 
-    private static Set<Path> list(Part part, List<DiscoveryProblem> problems) throws IOException {
-        TreeSet<Path> matching = new TreeSet<>();
-        boolean tooMany = false;
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(
-                part.directory(),
-                entry -> part.name().matcher(entry.getFileName().toString()).matches())) {
-            for (Path entry : entries) {
-                matching.add(entry);
-                if (matching.size() > MOST_FILES) {
-                    // The same ones every time, whatever the order of the directory.
-                    Path unused = matching.pollLast();
-                    tooMany = true;
-                }
-            }
+    private List<Path> list(Part part, List<DiscoveryProblem> problems) throws IOException {
+        Pattern wildcard = part.wildcard();
+        if (wildcard == null) {
+            // The caller finds out whether it exists when it reads the file's attributes.
+            return List.of(part.directory().resolve(part.prefix()));
         }
-        if (tooMany) {
-            problems.add(new DiscoveryProblem(
-                    part.directory().toString(),
-                    DiscoveryFailure.TOO_MANY_FILES,
-                    "more than " + MOST_FILES + " files match"));
+        List<Path> matching = listings.files(part.directory(), part.prefix())
+                .filter(file -> wildcard.matcher(file.getFileName().toString()).matches())
+                .limit(MOST_FILES + 1)
+                .toList();
+        if (matching.size() <= MOST_FILES) {
+            return matching;
         }
-        return matching;
+        problems.add(new DiscoveryProblem(
+                part.directory().toString(),
+                DiscoveryFailure.TOO_MANY_FILES,
+                "more than " + MOST_FILES + " files match"));
+        return matching.subList(0, MOST_FILES);
     }
 }

@@ -38,7 +38,7 @@ final class FileSdParser {
     Found parse(String name, byte[] content) throws UnusableException {
         JsonNode groups = name.endsWith(".json") ? SdTree.ofJson(content) : SdTree.ofYaml(content);
         if (!groups.isArray()) {
-            throw new UnusableException(DiscoveryFailure.BROKEN_FILE, "no list of target groups");
+            throw new UnusableException(DiscoveryFailure.BROKEN_FILE, "expected a list of target groups");
         }
         Reading reading = new Reading(name);
         for (JsonNode group : groups) {
@@ -81,7 +81,7 @@ final class FileSdParser {
         private void target(JsonNode target, Map<String, String> labels) {
             try {
                 if (!target.isTextual()) {
-                    throw new UnusableException(DiscoveryFailure.BAD_ADDRESS, target + ", expected a text");
+                    throw new UnusableException(DiscoveryFailure.BAD_ADDRESS, target + ", expected a string");
                 }
                 members.add(targets.read(target.textValue(), labels));
             } catch (UnusableException unusable) {
@@ -100,14 +100,14 @@ final class FileSdParser {
         private void tellOfTheRest() {
             if (untold > 0) {
                 DiscoveryFailure reason = problems.get(problems.size() - 1).reason();
-                problems.add(new DiscoveryProblem(source, reason, "and " + untold + " more entries of no use"));
+                problems.add(new DiscoveryProblem(source, reason, "and " + untold + " more invalid entries"));
             }
         }
     }
 
     private static Map<String, String> labels(JsonNode group) throws BadGroup {
         if (!group.isObject()) {
-            throw new BadGroup("an entry that is no group");
+            throw new BadGroup("each entry must be a mapping with targets and optional labels");
         }
         Set<String> unknown = new TreeSet<>();
         group.fieldNames().forEachRemaining(unknown::add);
@@ -117,16 +117,16 @@ final class FileSdParser {
         }
         JsonNode targets = group.path("targets");
         if (!targets.isArray()) {
-            throw new BadGroup("targets that are no list");
+            throw new BadGroup("targets must be a list");
         }
         JsonNode labels = group.path("labels");
         if (!(labels.isObject() || labels.isNull() || labels.isMissingNode())) {
-            throw new BadGroup("labels that are no map");
+            throw new BadGroup("labels must be a mapping");
         }
         Map<String, String> read = new HashMap<>();
         for (Map.Entry<String, JsonNode> label : labels.properties()) {
             if (!label.getValue().isTextual()) {
-                throw new BadGroup("label " + label.getKey() + " that is no text");
+                throw new BadGroup("label " + label.getKey() + " must be a string");
             }
             read.put(label.getKey(), label.getValue().textValue());
         }

@@ -11,9 +11,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,9 @@ public final class MemberDiscovery extends VerticleBase {
     /** A network file system that hangs must not take the workers of others along. */
     private static final int DISK_THREADS = 2;
 
+    /** Changes within this window are reported together. */
+    private static final Duration BATCH_WINDOW = Duration.ofMillis(100);
+
     private static final Logger logger = LoggerFactory.getLogger(MemberDiscovery.class);
 
     private final Function<ClusterConfig, MemberTerms> terms;
@@ -49,10 +53,17 @@ public final class MemberDiscovery extends VerticleBase {
     private @Nullable Alarm patience;
     private @Nullable Promise<AgentConfig> first;
     private @Nullable AgentConfig configured;
-    private @Nullable AgentConfig told;
+    private @Nullable Alarm batch;
+    private final DirectoryListings listings;
+
+    /** The configured clusters with their discovered members, in the configured order. */
+    private final Map<String, ClusterConfig> merged = new LinkedHashMap<>();
+
+    private final Set<String> changed = new HashSet<>();
+    private final Set<String> unanswered = new HashSet<>();
 
     /** Sources outlive a reload that leaves what they depend on as it was, and so does what they have found. */
-    private record Watched(DiscoverConfig config, String profile, ClusterSources sources) {}
+    private record Watched(ClusterConfig cluster, MemberTerms terms, ClusterSources sources) {}
 
     /**
      * @param terms what the profile of a cluster says about its members
@@ -66,18 +77,21 @@ public final class MemberDiscovery extends VerticleBase {
         this.listener = listener;
         this.settings = settings;
         this.clock = clock;
+        listings = new DirectoryListings(settings.filesEvery().dividedBy(2), clock);
     }
 
     @Override
     public Future<?> start() {
         disk = vertx.createSharedWorkerExecutor("quorumwatch-discovery", DISK_THREADS);
         patience = new Alarm(Timers.of(vertx), clock, this::settle);
+        batch = new Alarm(Timers.of(vertx), clock, this::report);
         return Future.succeededFuture();
     }
 
     @Override
     public Future<?> stop() {
         Objects.requireNonNull(patience).cancel();
+        Objects.requireNonNull(batch).cancel();
         clusters.values().forEach(watched -> watched.sources().stop());
         clusters.clear();
         Promise<AgentConfig> waiting = first;
@@ -98,20 +112,29 @@ public final class MemberDiscovery extends VerticleBase {
         return OnContext.run(context, () -> {
             settle();
             configured = config;
-            told = null;
+            listings.clear();
+            Map<String, ClusterConfig> previous = new HashMap<>(merged);
+            merged.clear();
             Promise<AgentConfig> promise = Promise.promise();
             first = promise;
             Set<String> gone = new HashSet<>(clusters.keySet());
             for (ClusterConfig cluster : config.clusters()) {
+                merged.put(cluster.name(), cluster);
                 if (cluster.discover() != null) {
                     gone.remove(cluster.name());
-                    watch(cluster, cluster.discover());
+                    if (watch(cluster, cluster.discover())) {
+                        changed.add(cluster.name());
+                    } else {
+                        merged.put(cluster.name(), previous.getOrDefault(cluster.name(), cluster));
+                    }
                 }
             }
             gone.forEach(this::forget);
             problems.keepOnly(clusters.keySet());
             Objects.requireNonNull(patience).setIn(settings.firstWithin());
-            review();
+            if (unanswered.isEmpty()) {
+                settle();
+            }
             return promise.future();
         });
     }
@@ -121,43 +144,41 @@ public final class MemberDiscovery extends VerticleBase {
         return OnContext.run(context, () -> Future.succeededFuture(problems.standingByCluster()));
     }
 
-    private void watch(ClusterConfig cluster, DiscoverConfig config) {
-        Watched before = clusters.get(cluster.name());
-        if (before != null && before.config().equals(config) && before.profile().equals(cluster.profile())) {
-            return;
+    /** Starts or keeps the cluster's sources, and returns whether its members must be merged again. */
+    private boolean watch(ClusterConfig cluster, DiscoverConfig config) {
+        String name = cluster.name();
+        MemberTerms memberTerms = terms.apply(cluster);
+        Watched before = clusters.get(name);
+        if (before != null
+                && config.equals(before.cluster().discover())
+                && before.terms().equals(memberTerms)) {
+            clusters.put(name, new Watched(cluster, memberTerms, before.sources()));
+            return !cluster.equals(before.cluster());
         }
-        forget(cluster.name());
+        forget(name);
         ClusterSources sources = new ClusterSources(
-                config, terms.apply(cluster), settings, vertx, Objects.requireNonNull(disk), clock, this::review);
-        clusters.put(cluster.name(), new Watched(config, cluster.profile(), sources));
+                config,
+                memberTerms,
+                settings,
+                vertx,
+                Objects.requireNonNull(disk),
+                listings,
+                clock,
+                () -> sourcesChanged(name));
+        clusters.put(name, new Watched(cluster, memberTerms, sources));
         sources.start();
+        if (!sources.asked()) {
+            unanswered.add(name);
+        }
+        return true;
     }
 
     private void forget(String cluster) {
+        changed.remove(cluster);
+        unanswered.remove(cluster);
         Watched gone = clusters.remove(cluster);
         if (gone != null) {
             gone.sources().stop();
-        }
-    }
-
-    /** Something may have changed: says so when it has, unless somebody still waits for the first answers. */
-    private void review() {
-        if (first != null) {
-            boolean asked = clusters.values().stream()
-                    .allMatch(watched -> watched.sources().asked());
-            if (asked) {
-                settle();
-            }
-            return;
-        }
-        AgentConfig present = configured;
-        if (present == null) {
-            return;
-        }
-        AgentConfig found = found(present);
-        if (!found.equals(told)) {
-            told = found;
-            listener.found(present, found);
         }
     }
 
@@ -170,25 +191,44 @@ public final class MemberDiscovery extends VerticleBase {
         }
         first = null;
         Objects.requireNonNull(patience).cancel();
-        AgentConfig found = found(present);
-        told = found;
-        waiting.complete(found);
+        var unused = mergeChanged();
+        waiting.complete(present.withClusters(List.copyOf(merged.values())));
     }
 
-    private AgentConfig found(AgentConfig present) {
-        List<ClusterConfig> merged = new ArrayList<>();
-        for (ClusterConfig cluster : present.clusters()) {
-            Watched watched = clusters.get(cluster.name());
-            if (watched == null) {
-                merged.add(cluster);
-                continue;
-            }
-            Found all = MemberMerge.of(cluster.members(), watched.sources().found());
-            tell(cluster.name(), problems.now(cluster.name(), all.problems()));
-            merged.add(cluster.withMembers(all.members()));
+    private void sourcesChanged(String cluster) {
+        if (Objects.requireNonNull(clusters.get(cluster)).sources().asked()) {
+            unanswered.remove(cluster);
         }
+        if (changed.isEmpty()) {
+            Objects.requireNonNull(batch).setIn(BATCH_WINDOW);
+        }
+        changed.add(cluster);
+        if (unanswered.isEmpty()) {
+            settle();
+        }
+    }
+
+    private void report() {
+        AgentConfig present = configured;
+        if (first == null && present != null && mergeChanged()) {
+            listener.found(present, present.withClusters(List.copyOf(merged.values())));
+        }
+    }
+
+    /** Merges the members of the changed clusters only, and returns whether any membership differs. */
+    private boolean mergeChanged() {
+        boolean differs = false;
+        for (String name : changed) {
+            Watched watched = Objects.requireNonNull(clusters.get(name));
+            Found all = MemberMerge.of(
+                    watched.cluster().members(), watched.sources().found());
+            tell(name, problems.now(name, all.problems()));
+            ClusterConfig next = watched.cluster().withMembers(all.members());
+            differs |= !next.equals(merged.put(name, next));
+        }
+        changed.clear();
         listener.noted(problems.standing(), problems.counted());
-        return present.withClusters(merged);
+        return differs;
     }
 
     private static void tell(String cluster, List<DiscoveryProblem> fresh) {

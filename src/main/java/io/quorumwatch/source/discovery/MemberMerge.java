@@ -1,6 +1,7 @@
 package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,12 +39,15 @@ final class MemberMerge {
                 }
                 if (addresses.containsKey(member.name())) {
                     problems.add(new DiscoveryProblem(
-                            address,
+                            Urls.redact(address),
                             DiscoveryFailure.NAME_TAKEN,
-                            member.name() + " is " + addresses.get(member.name()) + " already"));
+                            "member name " + member.name() + " is already used by "
+                                    + Urls.redactAll(addresses.get(member.name()))));
                 } else if (addresses.size() >= MOST_MEMBERS) {
                     problems.add(new DiscoveryProblem(
-                            address, DiscoveryFailure.TOO_MANY_MEMBERS, "more than " + MOST_MEMBERS + " members"));
+                            Urls.redact(address),
+                            DiscoveryFailure.TOO_MANY_MEMBERS,
+                            "more than " + MOST_MEMBERS + " members"));
                     break;
                 } else {
                     take(member, addresses, pages);
@@ -60,7 +64,7 @@ final class MemberMerge {
 
     private static void take(MemberConfig member, Map<String, String> addresses, Set<String> pages) {
         String address = member.address();
-        addresses.put(member.name(), address == null ? "known from its log" : address);
+        addresses.put(member.name(), address == null ? "a log-only member" : address);
         if (address != null) {
             pages.add(address);
         }

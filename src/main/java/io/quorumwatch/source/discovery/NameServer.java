@@ -2,7 +2,6 @@ package io.quorumwatch.source.discovery;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.AddressedEnvelope;
-import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.dns.DefaultDnsQuestion;
 import io.netty.handler.codec.dns.DnsRawRecord;
 import io.netty.handler.codec.dns.DnsRecord;
@@ -12,15 +11,14 @@ import io.netty.handler.codec.dns.DnsSection;
 import io.netty.resolver.ResolvedAddressTypes;
 import io.netty.resolver.dns.DefaultDnsServerAddressStreamProvider;
 import io.netty.resolver.dns.DnsNameResolver;
-import io.netty.resolver.dns.DnsNameResolverBuilder;
 import io.netty.resolver.dns.SingletonDnsServerAddressStreamProvider;
+import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.dns.DnsClientOptions;
 import io.vertx.core.dns.DnsException;
 import io.vertx.core.dns.DnsResponseCode;
-import io.vertx.core.internal.VertxInternal;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,23 +32,19 @@ import java.util.function.Function;
  */
 final class NameServer {
 
-    private final VertxInternal vertx;
+    private final Vertx vertx;
     private final DnsNameResolver resolver;
 
     /**
      * @param options where it is, by default the first one of this machine, and the deadline of a query; by UDP and by TCP, each
      */
     NameServer(Vertx vertx, DnsClientOptions options) {
-        this.vertx = (VertxInternal) vertx;
+        this.vertx = vertx;
         String host = options.getHost();
         InetSocketAddress address = host == null || options.getPort() < 0
                 ? DefaultDnsServerAddressStreamProvider.defaultAddressList().get(0)
                 : new InetSocketAddress(host, options.getPort());
-        var transport = this.vertx.transport();
-        resolver = new DnsNameResolverBuilder(this.vertx.getOrCreateContext().nettyEventLoop())
-                .datagramChannelFactory(transport.datagramChannelFactory())
-                .socketChannelFactory(
-                        () -> (SocketChannel) transport.channelFactory(false).newChannel())
+        resolver = VertxInternals.dnsResolver(vertx)
                 .nameServerProvider(new SingletonDnsServerAddressStreamProvider(address))
                 .resolvedAddressTypes(ResolvedAddressTypes.IPV4_ONLY)
                 .queryTimeoutMillis(options.getQueryTimeout())
@@ -66,7 +60,7 @@ final class NameServer {
      * @param reader reads the data of a record; a name in it may point to anywhere in the answer
      */
     <T> Future<List<T>> records(String name, DnsRecordType type, Function<ByteBuf, T> reader) {
-        Promise<List<T>> records = vertx.getOrCreateContext().promise();
+        Promise<List<T>> records = VertxInternals.contextPromise(vertx);
         resolver.query(new DefaultDnsQuestion(name, type)).addListener(asked -> {
             if (!asked.isSuccess()) {
                 records.fail(asked.cause());
@@ -92,7 +86,7 @@ final class NameServer {
         }
         if (answer.isTruncated()) {
             throw new UnusableException(
-                    DiscoveryFailure.DNS_TRUNCATED, "the answer does not fit into UDP, and there is none by TCP");
+                    DiscoveryFailure.DNS_TRUNCATED, "the UDP response was truncated and the TCP retry failed");
         }
         List<T> records = new ArrayList<>();
         for (int i = 0; i < answer.count(DnsSection.ANSWER); i++) {

@@ -50,7 +50,7 @@ final class SdTree {
         try {
             JsonNode tree = JSON.readTree(content);
             if (tree.isMissingNode()) {
-                throw broken("an empty file");
+                throw broken("empty file; use [] for no targets");
             }
             return tree;
         } catch (JsonProcessingException unreadable) {
@@ -80,11 +80,11 @@ final class SdTree {
                     .toString();
             Node root = BoundedParser.compose(text, limits);
             if (root == null) {
-                throw broken("an empty file");
+                throw broken("empty file; use [] for no targets");
             }
             return new SdTree().converted(root, 0);
         } catch (CharacterCodingException notText) {
-            throw broken("bytes that are no UTF-8");
+            throw broken("invalid UTF-8");
         } catch (BoundedParser.Excess tooMuch) {
             throw new UnusableException(DiscoveryFailure.TOO_LARGE, String.valueOf(tooMuch.getMessage()));
         } catch (RuntimeException unreadable) {

@@ -3,12 +3,14 @@ package io.quorumwatch.source.discovery;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.Names;
+import io.quorumwatch.config.Urls;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,7 +41,8 @@ final class TargetReader {
     MemberConfig read(String target, Map<String, String> labels) throws UnusableException {
         Matcher address = ADDRESS.matcher(target);
         if (!address.matches()) {
-            throw new UnusableException(DiscoveryFailure.BAD_ADDRESS, quoted(target) + ", expected host:port");
+            throw new UnusableException(
+                    DiscoveryFailure.BAD_ADDRESS, quoted(Urls.redact(target)) + ", expected host:port");
         }
         String scheme = labels.getOrDefault("__scheme__", access.speaksTls() ? "https" : "http");
         if (!scheme.equals("http") && !scheme.equals("https")) {
@@ -63,11 +66,13 @@ final class TargetReader {
             String plain = new URI(scheme, null, host, port, path, null, null).toASCIIString();
             URI address = new URI(plain + query(labels));
             if (address.getHost() == null || address.toString().length() > LONGEST) {
-                throw new UnusableException(DiscoveryFailure.BAD_ADDRESS, quoted(host) + " with path " + quoted(path));
+                throw new UnusableException(
+                        DiscoveryFailure.BAD_ADDRESS, quoted(host) + " with path " + quoted(Urls.redact(path)));
             }
             return address;
         } catch (URISyntaxException notAnAddress) {
-            throw new UnusableException(DiscoveryFailure.BAD_ADDRESS, quoted(host) + " with path " + quoted(path));
+            throw new UnusableException(
+                    DiscoveryFailure.BAD_ADDRESS, quoted(host) + " with path " + quoted(Urls.redact(path)));
         }
     }
 
@@ -101,7 +106,9 @@ final class TargetReader {
     private String role(Map<String, String> labels) throws UnusableException {
         String role = labels.getOrDefault("role", terms.defaultRole());
         if (!terms.roles().contains(role)) {
-            throw new UnusableException(DiscoveryFailure.UNKNOWN_ROLE, quoted(role));
+            throw new UnusableException(
+                    DiscoveryFailure.UNKNOWN_ROLE,
+                    quoted(role) + ", expected one of " + String.join(", ", new TreeSet<>(terms.roles())));
         }
         return role;
     }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.time.SystemClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +30,7 @@ class FileSourceTest {
 
     private FileSource source(String... patterns) {
         return new FileSource(
-                new FilePatterns(List.of(patterns), directory),
+                new FilePatterns(List.of(patterns), directory, new DirectoryListings(Duration.ZERO, new SystemClock())),
                 new FileSdParser(
                         new TargetReader(new MemberTerms(Set.of("committee"), "committee", "/metrics"), Access.PLAIN)));
     }

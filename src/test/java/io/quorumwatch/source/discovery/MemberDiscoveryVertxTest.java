@@ -238,4 +238,19 @@ class MemberDiscoveryVertxTest implements DiscoveryListener {
                 .containsExactly("x:1");
         assertThat(told).isEmpty();
     }
+
+    @Test
+    void aChangeOrReloadLeavesOtherClustersUntouched() throws Exception {
+        write("a:1");
+        assertThat(Files.writeString(directory.resolve("other.yaml"), "- targets: ['x:1']"))
+                .exists();
+        ClusterConfig other = cluster("other", List.of("other.yaml"), null);
+        ClusterConfig discovered = watch(config(files(), other)).clusters().get(1);
+        assertThat(discovered.members()).hasSize(1);
+
+        write("b:1");
+
+        assertThat(next(told, any -> true).clusters().get(1)).isSameAs(discovered);
+        assertThat(watch(config(other)).clusters().get(0)).isSameAs(discovered);
+    }
 }

@@ -1,0 +1,76 @@
+package io.quorumwatch.internal;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.resolver.dns.DnsNameResolverBuilder;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.ServerWebSocket;
+import io.vertx.core.http.impl.HttpClientConnection;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.http.HttpServerRequestInternal;
+import io.vertx.core.internal.http.HttpServerRequestWrapper;
+import io.vertx.core.internal.http.WebSocketInternal;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Access to the Netty objects that the public Vert.x API hides. */
+public final class VertxInternals {
+
+    private VertxInternals() {}
+
+    /** Returns the number of event loop threads. */
+    public static int eventLoopCount(Vertx vertx) {
+        return (int) StreamSupport.stream(
+                        ((VertxInternal) vertx).nettyEventLoopGroup().spliterator(), false)
+                .count();
+    }
+
+    /** Returns the position of Vert.x in the pipeline of a client connection, or null if the connection has no pipeline. */
+    public static @Nullable ChannelHandlerContext channel(HttpConnection connection) {
+        return connection instanceof HttpClientConnection client ? client.channelHandlerContext() : null;
+    }
+
+    /** Returns the position of Vert.x in the pipeline of a WebSocket. */
+    public static ChannelHandlerContext channel(ServerWebSocket socket) {
+        return ((WebSocketInternal) socket).channelHandlerContext();
+    }
+
+    /** Resolves every address of a host; Vert.x clients only try the first. */
+    public static Future<List<InetSocketAddress>> resolveAll(Vertx vertx, String host) {
+        Promise<List<InetSocketAddress>> addresses = Promise.promise();
+        ((VertxInternal) vertx).nameResolver().resolveAll(host, addresses::handle);
+        return addresses.future();
+    }
+
+    /** Returns a DNS resolver builder that uses the current event loop and the transport of this Vert.x instance. */
+    public static DnsNameResolverBuilder dnsResolver(Vertx vertx) {
+        VertxInternal internal = (VertxInternal) vertx;
+        var transport = internal.transport();
+        return new DnsNameResolverBuilder(internal.getOrCreateContext().nettyEventLoop())
+                .datagramChannelFactory(transport.datagramChannelFactory())
+                .socketChannelFactory(
+                        () -> (SocketChannel) transport.channelFactory(false).newChannel());
+    }
+
+    /** Returns a promise whose listeners run on the current context, for completion by a Netty callback. */
+    public static <T> Promise<T> contextPromise(Vertx vertx) {
+        return ((VertxInternal) vertx).getOrCreateContext().promise();
+    }
+
+    /** Wraps a request so that the listener receives the WebSocket if a later handler upgrades it. */
+    public static HttpServerRequest onUpgrade(HttpServerRequest request, Handler<ServerWebSocket> listener) {
+        return new HttpServerRequestWrapper((HttpServerRequestInternal) request) {
+            @Override
+            public Future<ServerWebSocket> toWebSocket() {
+                return super.toWebSocket().onSuccess(listener);
+            }
+        };
+    }
+}

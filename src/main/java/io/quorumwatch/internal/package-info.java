@@ -1,0 +1,7 @@
+/**
+ * The only package that uses Vert.x internals, which may change in any Vert.x release. Not part of the public API.
+ */
+@NullMarked
+package io.quorumwatch.internal;
+
+import org.jspecify.annotations.NullMarked;
