@@ -1,6 +1,7 @@
 package io.quorumwatch.measure;
 
 import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.HttpProbe;
 import io.quorumwatch.testing.process.MetricsPage;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,8 +13,12 @@ import java.util.TreeMap;
 record AgentFigures(String page, ProcessUse use) {
 
     static AgentFigures of(AgentProcess agent) {
-        String page = agent.http().get("/metrics", "Accept-Encoding", "gzip").body();
-        return new AgentFigures(page, ProcessUse.of(agent.process().pid()));
+        return of(agent.http(), agent.process().pid());
+    }
+
+    static AgentFigures of(HttpProbe http, long pid) {
+        ProcessUse use = ProcessUse.of(pid);
+        return new AgentFigures(http.get("/metrics", "Accept-Encoding", "gzip").body(), use);
     }
 
     /** The sum of all series of that name that carry these labels. */

@@ -15,7 +15,6 @@ import java.util.Optional;
 /** From {@code kill -9} of an etcd leader until the agent says so, at a poll period of a second. */
 final class DetectionMeasure implements Measure {
 
-    private static final double GOAL_MILLIS = 50;
     private static final String MEMBER_UP = "quorumwatch_member_up";
 
     /** Whoever asks without a pause takes the processor that the agent needs. */
@@ -49,21 +48,16 @@ final class DetectionMeasure implements Measure {
             }
         }
         return List.of(
-                row(
-                        "killed leader until /metrics shows it",
-                        onPage,
-                        "asked every few milliseconds, before the kill too"),
-                row("killed leader until the bus message arrives", onBus, "its reading, over the WebSocket bridge"));
+                row("Leader killed until visible in /metrics", onPage, "polled every 3 ms"),
+                row("Leader killed until reported on the event bus", onBus, "over the WebSocket bridge"));
     }
 
     private static Row row(String measure, List<Double> millis, String how) {
         Figures figures = Figures.of(millis);
-        return Row.withGoal(
+        return Row.forComparison(
                 measure,
                 figures.medianAndWorstMillis(),
-                "≤ 50 ms",
-                figures.largest() <= GOAL_MILLIS,
-                figures.count() + " times kill -9 of a real etcd leader, poll period 1 s; " + how);
+                figures.count() + " SIGKILLs of a real etcd leader, 1 s scrape interval; " + how);
     }
 
     private static void awaitAllUp(AgentProcess agent) {
@@ -94,7 +88,7 @@ final class DetectionMeasure implements Measure {
                     .metrics(MEMBER_UP)
                     .series(MEMBER_UP, Map.of())
                     .isEmpty()) {
-                throw new AssertionError("the page tells no members");
+                throw new AssertionError("/metrics lists no members");
             }
             Passage.of(PAUSE);
         }

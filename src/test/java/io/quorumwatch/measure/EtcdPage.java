@@ -72,7 +72,7 @@ final class EtcdPage {
     /** The page of the member at this place of this cluster. */
     Teller teller(int cluster, int place) {
         List<ByteBuf> identities = IntStream.range(0, MEMBERS)
-                .mapToObj(member -> "%016x".formatted(0x5eed_0000_0000_0000L + cluster * 31L + member))
+                .mapToObj(member -> "%016x".formatted(memberId(cluster, member)))
                 .map(EtcdPage::lasting)
                 .toList();
         return new Teller(pages.get(VARIANTS * place + (cluster + place) % VARIANTS), identities);
@@ -143,5 +143,9 @@ final class EtcdPage {
                 .results()
                 .map((MatchResult match) -> match.group(1))
                 .toList();
+    }
+
+    static long memberId(int cluster, int place) {
+        return 0x5eed_0000_0000_0000L + cluster * 31L + place;
     }
 }

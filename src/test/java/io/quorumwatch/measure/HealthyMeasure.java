@@ -44,7 +44,7 @@ final class HealthyMeasure implements Measure {
             double fired =
                     AgentFigures.of(agent).sum("quorumwatch_condition_transitions_total", Map.of("to", "firing"));
             return List.of(Row.withGoal(
-                    "healthy etcd under writes",
+                    "False alarms on healthy etcd under writes",
                     wrong.size() + " wrong verdicts, " + Figures.say(fired, 0) + " firing",
                     "0 and 0",
                     wrong.isEmpty() && fired == 0,

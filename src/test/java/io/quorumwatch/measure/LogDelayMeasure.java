@@ -17,8 +17,6 @@ import java.util.List;
 /** From the write of a line to a member's log file until subscribers of the bus, and so the judges, have the event. */
 final class LogDelayMeasure implements Measure {
 
-    private static final double GOAL_MILLIS = 200;
-
     /** No multiple of the follower's period, so that lines are written at all times between two of its looks. */
     private static final Duration BETWEEN = Duration.ofMillis(337);
 
@@ -45,12 +43,10 @@ final class LogDelayMeasure implements Measure {
 
     private static Row row(List<Double> millis) {
         Figures figures = Figures.of(millis);
-        return Row.withGoal(
-                "a line is written until the bus message arrives",
+        return Row.forComparison(
+                "Log line written until reported on the event bus",
                 figures.medianAndWorstMillis(),
-                "< 200 ms",
-                figures.largest() < GOAL_MILLIS,
-                figures.count() + " lines, one every 337 ms, to a followed file; its event, over the WebSocket bridge");
+                figures.count() + " lines, one every 337 ms, appended to a file; over the WebSocket bridge");
     }
 
     /** A file is followed from its end, so only what is written after that counts. */

@@ -45,15 +45,9 @@ final class LogFloodMeasure implements Measure {
                 if (warm.isEmpty()) {
                     throw new AssertionError("nothing was pushed");
                 }
-                rows.add(row(
-                        "50,000 pushed lines a second, one of a hundred means something", agent, body, bodies, TENTH));
-                rows.add(row("the same, as fast as they are taken", agent, body, bodies, Duration.ZERO));
-                rows.add(row(
-                        "pushed lines that all mean something, as fast as they are taken",
-                        agent,
-                        telling,
-                        bodies,
-                        Duration.ZERO));
+                rows.add(row("Log push at 50,000 lines/s, 1% matching", agent, body, bodies, TENTH));
+                rows.add(row("Log push unthrottled, 1% matching", agent, body, bodies, Duration.ZERO));
+                rows.add(row("Log push unthrottled, all matching", agent, telling, bodies, Duration.ZERO));
                 return rows;
             }
         } catch (IOException e) {
@@ -85,7 +79,7 @@ final class LogFloodMeasure implements Measure {
                                 Figures.say((double) bodies * LINES / seconds, 0),
                                 Figures.say(after.coresSince(before), 2),
                                 Figures.say(Figures.of(resident).largest(), 0)),
-                "one sender, %d bodies of %d lines, %d bytes each".formatted(bodies, LINES, body.length() / LINES));
+                "one sender, %d requests of %d lines, %d bytes each".formatted(bodies, LINES, body.length() / LINES));
     }
 
     /** Pushes the body again and again, and gives the agent's resident memory after each. */

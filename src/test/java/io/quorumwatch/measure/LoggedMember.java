@@ -17,7 +17,7 @@ final class LoggedMember {
                   - name: %s
                     profile: zipnet
                     members:
-                      - {name: %s, role: committee, metrics: "http://127.0.0.1:9/metrics", logs: {%s}}
+                      - {name: %s, role: committee, logs: {%s}}
                 """.formatted(CLUSTER, MEMBER, logs);
     }
 }

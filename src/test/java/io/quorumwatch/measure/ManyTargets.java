@@ -3,87 +3,110 @@ package io.quorumwatch.measure;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.HttpProbe;
+import io.quorumwatch.testing.process.WorkDirectory;
+import io.vertx.core.json.JsonArray;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/** A thousand members in 334 clusters of three, served by a {@link PageServer} in a process of its own. */
+/** Mock etcd clusters of three members, each member on its own port, served by {@link PageServer} processes. */
 final class ManyTargets implements AutoCloseable {
 
-    static final int CLUSTERS = 334;
+    private static final Path PAGE = Path.of("src", "test", "resources", "pages", "etcd-member.prom");
+    private static final String HEADER =
+            "http: {listen: '127.0.0.1:0'}\nagent: {id: measured, journal-directory: none}\nclusters:\n";
 
-    /** So long an agent looks at them before it is measured; by then most of what it runs is compiled. */
-    static final Duration WARM_UP = Duration.ofSeconds(60);
+    /** Each member needs two file descriptors in its server. */
+    private static final int CLUSTERS_PER_SERVER = 2_000;
 
-    static final Path PAGE = Path.of("src", "test", "resources", "pages", "etcd-member.prom");
+    private final WorkDirectory files = WorkDirectory.create("targets");
+    private final List<ChildProcess> servers = new ArrayList<>();
+    private final List<HttpProbe> statistics = new ArrayList<>();
+    private final List<String> addresses = new ArrayList<>();
 
-    private final ChildProcess server;
-    private final HttpProbe gaps;
-    private final List<Integer> members;
+    private ManyTargets() {}
 
-    private ManyTargets(ChildProcess server, HttpProbe gaps, List<Integer> members) {
-        this.server = server;
-        this.gaps = gaps;
-        this.members = members;
-    }
-
-    /** Starts them; one in so many hangs, or none when that is 0. */
-    static ManyTargets start(int hangingEvery) {
-        ChildProcess server =
-                JavaProgram.start(PageServer.class, PAGE.toAbsolutePath(), CLUSTERS * EtcdPage.MEMBERS, hangingEvery);
+    /** Starts the clusters. Every {@code hangingEvery}th member never responds; 0 for none. */
+    static ManyTargets start(int clusters, int hangingEvery) {
+        ManyTargets targets = new ManyTargets();
         try {
-            String line = server.awaitLine("its ports", Duration.ofSeconds(60), said -> said.startsWith("ports: "));
-            List<Integer> ports = Arrays.stream(
-                            line.substring("ports: ".length()).split(" "))
-                    .map(Integer::valueOf)
-                    .toList();
-            HttpProbe gaps = new HttpProbe(URI.create("http://127.0.0.1:" + ports.get(0)));
-            ManyTargets targets = new ManyTargets(server, gaps, ports.subList(1, ports.size()));
-            // Its first answer loads what writes JSON, and nobody else is answered for half a second.
-            var unused = targets.gaps();
+            for (int first = 0; first < clusters; first += CLUSTERS_PER_SERVER) {
+                targets.serve(first, Math.min(CLUSTERS_PER_SERVER, clusters - first), hangingEvery);
+            }
             return targets;
         } catch (RuntimeException | AssertionError e) {
-            server.close();
+            targets.close();
             throw e;
         }
     }
 
-    int size() {
-        return members.size();
+    private void serve(int first, int clusters, int hangingEvery) {
+        ChildProcess server = JavaProgram.start(
+                PageServer.class, PAGE.toAbsolutePath(), clusters * EtcdPage.MEMBERS, hangingEvery, first);
+        servers.add(server);
+        List<String> listening = Stream.of(
+                        server.awaitLine("its ports", Duration.ofMinutes(3), line -> line.startsWith("ports: "))
+                                .split(" "))
+                .skip(1)
+                .map(port -> "127.0.0.1:" + port)
+                .toList();
+        statistics.add(new HttpProbe(URI.create("http://" + listening.get(0))));
+        addresses.addAll(listening.subList(1, listening.size()));
     }
 
-    List<Integer> ports() {
-        return members;
+    int size() {
+        return addresses.size();
     }
 
     List<String> addresses() {
-        return members.stream().map(port -> "127.0.0.1:" + port).toList();
+        return addresses;
     }
 
-    /** The agent's configuration for all of them. */
+    /** Returns an agent configuration that lists all members, with a scrape interval of one second. */
     String configuration() {
-        StringBuilder text = new StringBuilder(
-                "http: {listen: \"127.0.0.1:0\"}\nagent: {id: measured, journal-directory: none}\nclusters:\n");
-        for (int cluster = 0; cluster < CLUSTERS; cluster++) {
+        StringBuilder text = new StringBuilder(HEADER);
+        for (int cluster = 0; cluster < size() / EtcdPage.MEMBERS; cluster++) {
             text.append(
                     "  - name: cluster-%d%n    profile: etcd%n    poll-every: 1s%n    members:%n".formatted(cluster));
             for (int place = 0; place < EtcdPage.MEMBERS; place++) {
-                text.append("      - {name: member-%d, metrics: \"http://127.0.0.1:%d/metrics\"}%n"
-                        .formatted(place, members.get(EtcdPage.MEMBERS * cluster + place)));
+                text.append("      - {name: member-%d, metrics: 'http://%s/metrics'}%n"
+                        .formatted(place, addresses.get(EtcdPage.MEMBERS * cluster + place)));
             }
         }
         return text.toString();
     }
 
-    /** How far the time between two looks at one member was from a second, since this was last asked. */
+    /** Writes a file_sd file per cluster and returns a configuration that uses them, with a scrape interval of ten seconds. */
+    String discoveryConfiguration() {
+        StringBuilder text = new StringBuilder(HEADER);
+        for (int cluster = 0; cluster < size() / EtcdPage.MEMBERS; cluster++) {
+            text.append("  - {name: cluster-%d, profile: etcd, poll-every: 10s, discover: {file-sd: ['%s']}}%n"
+                    .formatted(cluster, publish(cluster, EtcdPage.MEMBERS)));
+        }
+        return text.toString();
+    }
+
+    /** Lists the first members of a cluster in its file_sd file, and returns the file. */
+    Path publish(int cluster, int members) {
+        int first = cluster * EtcdPage.MEMBERS;
+        return files.write(
+                "cluster-" + cluster + ".json",
+                JsonArray.of(Map.of("targets", addresses.subList(first, first + members)))
+                        .encode());
+    }
+
+    /** Returns the number of scrapes of the first server since the previous call, and their deviation from a one-second interval. */
     JsonNode gaps() {
-        return gaps.get("/gaps").json();
+        return statistics.get(0).get("/gaps").json();
     }
 
     @Override
     public void close() {
-        server.close();
+        servers.forEach(ChildProcess::close);
+        files.close();
     }
 }

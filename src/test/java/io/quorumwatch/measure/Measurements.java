@@ -2,6 +2,7 @@ package io.quorumwatch.measure;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -13,34 +14,35 @@ final class Measurements {
     private static final List<Measure> ALL = List.of(
             new DetectionMeasure(),
             new HealthyMeasure(),
-            new ManyTargetsMeasure(),
+            new PrometheusMeasure(),
+            new FleetMeasure(),
+            new DiscoveryMeasure(),
             new HangingMeasure(),
-            new HealthRateMeasure(),
             new ParserMeasure(),
             new LogDelayMeasure(),
-            new LogFloodMeasure(),
-            new StartMeasure());
+            new LogFloodMeasure());
 
     private Measurements() {}
 
     public static void main(String[] arguments) {
+        Locale.setDefault(Locale.ROOT);
         List<String> wanted = new ArrayList<>(List.of(arguments));
         Measure.Effort effort = wanted.remove("--quick") ? Measure.Effort.QUICK : Measure.Effort.FULL;
         List<String> names = ALL.stream().map(Measure::name).toList();
         if (!names.containsAll(wanted)) {
-            System.err.println("unknown measure in " + wanted + "; there are " + names);
+            System.err.println("Unknown benchmark in " + wanted + "; available: " + names);
             System.exit(2);
         }
         List<Row> rows = new ArrayList<>();
         for (Measure measure : ALL) {
             if (wanted.isEmpty() || wanted.contains(measure.name())) {
-                System.err.println("measuring " + measure.name());
+                System.err.println("Running " + measure.name());
                 rows.addAll(rows(measure, effort));
             }
         }
         System.out.println(rows.stream()
                 .map(Row::markdown)
-                .collect(Collectors.joining("\n", "| measure | figure | goal | how |\n|---|---|---|---|\n", "")));
+                .collect(Collectors.joining("\n", "| Measure | Result | Target | Method |\n|---|---|---|---|\n", "")));
         System.exit(rows.stream().allMatch(Row::reached) ? 0 : 1);
     }
 

@@ -15,7 +15,8 @@ import java.util.List;
  * Stands for many etcd clusters of three: a port for each member, each with a whole page. Some members hang: they accept, read the
  * request and never answer.
  *
- * <p>Arguments: file of the page, number of members, every how manieth hangs (0: none). It prints its ports in one line, that of
+ * <p>Arguments: file of the page, number of members, N if every Nth member hangs (else 0), index of the first cluster.
+ * It prints its ports in one line, that of
  * {@code /gaps} first: how far the time between two requests of one member was from a second, of the members that answer.
  */
 final class PageServer {
@@ -38,6 +39,7 @@ final class PageServer {
         PageServer pages = new PageServer(EtcdPage.of(Files.readString(Path.of(arguments[0]))));
         int members = Integer.parseInt(arguments[1]);
         int hangingEvery = Integer.parseInt(arguments[2]);
+        int firstCluster = Integer.parseInt(arguments[3]);
         Vertx vertx = Vertx.vertx();
         // All on one event loop: it is quick enough, and the gaps need no lock.
         vertx.deployVerticle(context -> {
@@ -49,8 +51,10 @@ final class PageServer {
                                 vertx,
                                 hangs
                                         ? request -> {}
-                                        : pages.new Member(index / EtcdPage.MEMBERS, index % EtcdPage.MEMBERS)
-                                                ::answer));
+                                        : pages
+                                                .new Member(
+                                                        firstCluster + index / EtcdPage.MEMBERS,
+                                                        index % EtcdPage.MEMBERS)::answer));
                     }
                     return Future.all(servers).onSuccess(all -> {
                         StringBuilder ports = new StringBuilder("ports:");
@@ -84,14 +88,20 @@ final class PageServer {
     private final class Member {
 
         private final EtcdPage.Teller teller;
+        private final EtcdGateway gateway;
         private long lastNanos;
 
         private Member(int cluster, int place) {
             teller = page.teller(cluster, place);
+            gateway = new EtcdGateway(cluster, place);
         }
 
         private void answer(HttpServerRequest request) {
             long now = System.nanoTime();
+            if (!"/metrics".equals(request.path())) {
+                gateway.respond(request, 1_000_000 + (now - startedNanos) / NANOS_PER_WRITE);
+                return;
+            }
             if (lastNanos != 0) {
                 deviations.add(Math.abs((now - lastNanos) / 1e6 - PERIOD_MILLIS));
             }

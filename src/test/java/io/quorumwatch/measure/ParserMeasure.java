@@ -53,12 +53,12 @@ final class ParserMeasure implements Measure {
         double parse = score(results, "parse");
         double share = 100 * scan / parse;
         return Row.withGoal(
-                "parser against a scan for line ends",
-                "%s %% of its speed (%s against %s µs a page)"
+                "Exposition parser against a newline scan",
+                "%s %% of its speed (%s against %s µs per response)"
                         .formatted(Figures.say(share, 0), Figures.say(parse, 1), Figures.say(scan, 1)),
                 "≥ 40 %",
                 share >= 40,
-                "JMH, real etcd page of 151 kB, looks in steady state; the scan goes byte by byte");
+                "JMH, recorded 151 kB etcd response, warm series cache; byte-by-byte scan");
     }
 
     private static double score(JsonNode results, String benchmark) {

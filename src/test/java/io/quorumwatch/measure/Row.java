@@ -23,4 +23,9 @@ record Row(String measure, String figure, String goal, boolean reached, String h
         String verdict = goal.isEmpty() ? "–" : goal + (reached ? " ✓" : " ✗ **missed**");
         return "| %s | %s | %s | %s |".formatted(measure, figure, verdict, how);
     }
+
+    /** A ratio that should not exceed the target; {@code operands} shows what was divided. */
+    static Row ratio(String measure, double ratio, double target, String operands, String method) {
+        return withGoal(measure, Figures.say(ratio, 2) + " (" + operands + ")", "≤ " + target, ratio <= target, method);
+    }
 }

@@ -1,12 +1,8 @@
 /**
- * The figures that the project promises, measured on the packaged agent as a whole: {@code scripts/benchmark} prints them.
+ * Benchmarks of the packaged agent, run by {@code scripts/benchmark}.
  *
- * <p>{@link io.quorumwatch.measure.Measurements} runs one {@link io.quorumwatch.measure.Measure} after another; each gives
- * {@link io.quorumwatch.measure.Row}s with its figure, the goal, and how it was measured. What watches and what is watched are always
- * different processes, and what is compared runs with the same Java options. The machine matters: a figure is only worth something
- * beside the one that was measured on the same machine at the same time, so rows that compare take turns.
- *
- * <p>Nothing here is a test: a slow machine must not make the build fail.
+ * <p>Each {@link io.quorumwatch.measure.Measure} is a named part that returns rows of the result table. Targets are ratios within one run,
+ * because absolute figures depend on the machine. Nothing here is a test.
  */
 @NullMarked
 package io.quorumwatch.measure;

@@ -1,0 +1,115 @@
+package io.quorumwatch.measure;
+
+import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.ChildProcess;
+import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.testing.process.HttpProbe;
+import io.quorumwatch.testing.process.WorkDirectory;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** The packaged agent, with timeouts that suit a large fleet. It honours {@code QUORUMWATCH_JAVA_OPTIONS}, for profiling. */
+final class MeasuredAgent implements AutoCloseable {
+
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private final WorkDirectory files = WorkDirectory.create("measured");
+    private final ScheduledExecutorService scraper = Executors.newSingleThreadScheduledExecutor();
+    private final ChildProcess process;
+    private final HttpProbe http;
+
+    /** Starts the agent and waits until it monitors every cluster. */
+    MeasuredAgent(String configuration) {
+        process = AgentProcess.command(
+                files.path(),
+                System.getenv().getOrDefault("QUORUMWATCH_JAVA_OPTIONS", ""),
+                List.of(
+                        "run",
+                        "--config",
+                        files.write("quorumwatch.yaml", configuration).toString()));
+        try {
+            String started = awaitLine("agent_started", line -> line.contains("agent_started"));
+            http = new HttpProbe(URI.create("http://" + new JsonObject(started).getString("listen")), TIMEOUT);
+        } catch (RuntimeException | AssertionError e) {
+            close();
+            throw e;
+        }
+    }
+
+    ChildProcess process() {
+        return process;
+    }
+
+    /** Polls, because searching after every line would slow down the reader until the agent drops log lines. */
+    String awaitLine(String what, Predicate<String> wanted) {
+        return Eventually.found(
+                what,
+                TIMEOUT,
+                () -> process.output().stream().filter(wanted).findFirst().orElse(null));
+    }
+
+    HttpProbe http() {
+        return http;
+    }
+
+    /** The result of one measurement window. */
+    record Window(
+            ResourceUsage usage, long scrapes, long failedScrapes, long membersUp, long pauses, double lagP99Seconds) {
+
+        double millisPerScrape() {
+            return usage.millisPer((double) scrapes);
+        }
+    }
+
+    /** Measures the agent while its own /metrics is scraped at the given interval, as it would be in production. */
+    Window measure(Duration warmUp, Duration window, Duration exportInterval) {
+        HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        HttpRequest request = HttpRequest.newBuilder(http.base().resolve("/metrics"))
+                .header("Accept-Encoding", "gzip")
+                .timeout(TIMEOUT)
+                .build();
+        var exports = scraper.scheduleAtFixedRate(
+                () -> client.sendAsync(request, BodyHandlers.discarding()).join(),
+                exportInterval.toMillis() / 2,
+                exportInterval.toMillis(),
+                TimeUnit.MILLISECONDS);
+        Passage.of(warmUp);
+        AgentFigures before = AgentFigures.of(http, process.pid());
+        ResourceUsage sampled = ResourceUsage.measure(process.pid(), window);
+        AgentFigures after = AgentFigures.of(http, process.pid());
+        if (!exports.cancel(false)) {
+            throw new AssertionError("a request for /metrics failed");
+        }
+        long scrapes = increase(before, after, "quorumwatch_scrapes_total", Map.of());
+        return new Window(
+                new ResourceUsage(
+                        after.use().cpuSeconds() - before.use().cpuSeconds(), sampled.peakMegabytes(), sampled.load()),
+                scrapes,
+                scrapes - increase(before, after, "quorumwatch_scrapes_total", Map.of("result", "ok")),
+                Math.round(after.sum("quorumwatch_member_up", Map.of())),
+                increase(before, after, "quorumwatch_pauses_total", Map.of()),
+                after.percentileSince(before, "quorumwatch_event_loop_lag_seconds", 99));
+    }
+
+    private static long increase(AgentFigures before, AgentFigures after, String name, Map<String, String> labels) {
+        return Math.round(after.sum(name, labels) - before.sum(name, labels));
+    }
+
+    @Override
+    public void close() {
+        scraper.shutdownNow();
+        process.close();
+        files.close();
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorumwatch.measure;
+
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.process.PrometheusServer;
+import java.time.Duration;
+import java.util.List;
+
+/** CPU per scrape and resident memory against Prometheus. The two take turns on the same targets. */
+final class PrometheusMeasure implements Measure {
+
+    private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(5);
+
+    /** Below this share of the scheduled scrapes, a side was overloaded and the comparison is void. */
+    private static final double MIN_COMPLETED = 0.99;
+
+    @Override
+    public String name() {
+        return "prometheus";
+    }
+
+    @Override
+    public List<Row> rows(Effort effort) {
+        Duration warmUp = effort.pick(Duration.ofSeconds(120), Duration.ofSeconds(20));
+        Duration window = effort.pick(Duration.ofSeconds(60), Duration.ofSeconds(15));
+        try (ManyTargets targets = ManyTargets.start(effort.pick(334, 34), 0)) {
+            MeasuredAgent.Window ours;
+            try (MeasuredAgent agent = new MeasuredAgent(targets.configuration())) {
+                ours = agent.measure(warmUp, window, EXPORT_INTERVAL);
+            }
+            try (PrometheusServer prometheus = PrometheusServer.startOn(targets.addresses(), familiesRead())) {
+                Passage.of(warmUp);
+                return compare(ours, prometheus, targets, window);
+            }
+        }
+    }
+
+    private static List<Row> compare(
+            MeasuredAgent.Window ours, PrometheusServer prometheus, ManyTargets targets, Duration window) {
+        var unused = targets.gaps();
+        ResourceUsage theirs = ResourceUsage.measure(prometheus.pid(), window);
+        double theirMillis = theirs.millisPer(targets.gaps().path("count").asDouble());
+        int up = prometheus.query("up == 1").size();
+        double succeeded = prometheus
+                .query("sum(sum_over_time(up[" + window.toSeconds() + "s]))")
+                .values()
+                .iterator()
+                .next();
+        double completed = Math.min(succeeded, (double) (ours.scrapes() - ours.failedScrapes()))
+                / (targets.size() * window.toSeconds());
+        String method = "%d mock targets at 1 s for %d s".formatted(targets.size(), window.toSeconds());
+        return List.of(
+                Row.withGoal(
+                        "Comparison with Prometheus is valid",
+                        "%d and %d targets up, %.1f%% of scheduled scrapes"
+                                .formatted(ours.membersUp(), up, 100 * completed),
+                        "all up, ≥ 99%",
+                        up == targets.size() && ours.membersUp() == up && completed >= MIN_COMPLETED,
+                        "otherwise the next two rows are void; load average %.1f and %.1f"
+                                .formatted(ours.usage().load(), theirs.load())),
+                Row.ratio(
+                        "CPU per scrape against Prometheus",
+                        ours.millisPerScrape() / theirMillis,
+                        0.4,
+                        "%.3f / %.3f ms".formatted(ours.millisPerScrape(), theirMillis),
+                        method),
+                Row.ratio(
+                        "Resident memory against Prometheus",
+                        ours.usage().peakMegabytes() / theirs.peakMegabytes(),
+                        0.35,
+                        "%.0f / %.0f MB".formatted(ours.usage().peakMegabytes(), theirs.peakMegabytes()),
+                        "peak, same run"));
+    }
+
+    /** A regular expression for the series of the families that the etcd profile reads. */
+    private static String familiesRead() {
+        return "(" + String.join("|", Profiles.load().families("etcd")) + ")(_bucket|_sum|_count)?";
+    }
+}
