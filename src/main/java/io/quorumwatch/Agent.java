@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,10 +79,11 @@ public final class Agent extends VerticleBase {
     private boolean stopping;
 
     /**
-     * An agent with everything of its own. It registers its message codecs with the event bus it is deployed on.
+     * An agent whose HTTP server has neither TLS nor authentication; {@link Agents} also applies {@code http.web-config-file}.
+     * It registers its message codecs with the event bus it is deployed on.
      *
      * @param config what to watch
-     * @param registry the registry that Vert.x measures itself with, see {@link io.quorumwatch.face.metrics.VertxMetrics}
+     * @param registry receives the agent's metrics and is served on {@code /metrics}, see {@link io.quorumwatch.face.metrics.VertxMetrics}
      */
     public Agent(AgentConfig config, PrometheusMeterRegistry registry) {
         this(config, registry, Profiles.load(), new SystemClock(), WebConfig.OPEN, List.of());
@@ -132,7 +134,7 @@ public final class Agent extends VerticleBase {
     @Override
     public Future<?> start() {
         BusCodec.registerAll(vertx.eventBus());
-        started = parts.start(face)
+        started = ifServing(() -> parts.start(face))
                 .compose(done -> parts.startInOrder(desks.verticles()))
                 .compose(done -> desks.resume())
                 .compose(done -> parts.start(discovery))
@@ -144,7 +146,7 @@ public final class Agent extends VerticleBase {
                         new PauseWatch(clock, doubt -> vertx.eventBus().publish(Addresses.DOUBT, doubt))))
                 .compose(done -> parts.startInOrder(sources.verticles()))
                 .compose(done -> inForce.begin(desks.remembered()))
-                .compose(done -> face.prepare())
+                .compose(done -> ifServing(face::prepare))
                 .onSuccess(done -> logger.atInfo()
                         .addKeyValue("listen", listen())
                         .addKeyValue("clusters", inForce.clusters())
@@ -159,8 +161,11 @@ public final class Agent extends VerticleBase {
         return ended.compose(done -> Future.failedFuture(failure));
     }
 
-    /** Where it listens, {@code HOST:PORT} with the port that was really taken; known when it has been deployed. */
+    /** Where it listens, {@code HOST:PORT} with the port that was really taken; known when it has been deployed. Without an HTTP server, {@code none}. */
     public String listen() {
+        if (!atStart.http().enabled()) {
+            return "none";
+        }
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + face.actualPort();
     }
 
@@ -203,7 +208,7 @@ public final class Agent extends VerticleBase {
     public Future<Void> reload(AgentConfig next, WebConfig nextWeb) {
         return OnContext.run(
                 context,
-                () -> started.compose(begun -> face.change(nextWeb))
+                () -> started.compose(begun -> ifServing(() -> face.change(nextWeb)))
                         .compose(changed -> {
                             sayWhatNeedsRestart(next, nextWeb);
                             inForce.ask(next);
@@ -274,7 +279,7 @@ public final class Agent extends VerticleBase {
             stopping = true;
             logger.atInfo().log("agent_stopping");
             return face.beginShutdown()
-                    .compose(said -> grace())
+                    .compose(said -> ifServing(this::grace))
                     .compose(over -> parts.stop())
                     .eventually(() -> started);
         });
@@ -284,6 +289,10 @@ public final class Agent extends VerticleBase {
     public Future<?> stop() {
         logger.atInfo().log("agent_stopped");
         return Future.succeededFuture();
+    }
+
+    private Future<Void> ifServing(Supplier<Future<Void>> step) {
+        return atStart.http().enabled() ? step.get() : Future.succeededFuture();
     }
 
     private Future<Void> grace() {

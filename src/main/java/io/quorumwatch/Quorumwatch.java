@@ -2,7 +2,7 @@ package io.quorumwatch;
 
 import io.quorumwatch.cli.Cli;
 import io.quorumwatch.cli.console.Console;
-import io.quorumwatch.face.log.QuickLogback;
+import io.quorumwatch.face.log.Logging;
 import java.util.Locale;
 
 /** The program. */
@@ -13,7 +13,7 @@ public final class Quorumwatch {
     public static void main(String[] arguments) {
         // Whoever reads this, or lets a program read it, gets the digits 0 to 9 wherever the machine stands.
         Locale.setDefault(Locale.ROOT);
-        QuickLogback.use();
+        Logging.warningsOnly();
         System.exit(Cli.create(Console.ofProcess()).execute(arguments));
     }
 }

@@ -1,37 +1,24 @@
 package io.quorumwatch.assembly;
 
-/**
- * How many members a heap has room for. An agent whose heap is too small collects all of it again and again, and ends when nothing is
- * won any more (measured with 2,004 members and 120 MB: after 57 s); whoever gave it that heap is told before.
- */
+/** Estimates how many members fit into a heap, so that the agent can warn before it runs out of memory. */
 public final class HeapRoom {
 
     private static final long MEGABYTE = 1024 * 1024;
 
-    /** What is known of a member of etcd with a page of 151 kB takes 44 kB ({@code src/docs/benchmarks.md}). */
-    private static final long MEMBER_BYTES = 48 * 1024;
+    /** The state of one etcd member, its share of a /metrics response, and headroom for the garbage collector. */
+    private static final long MEMBER_BYTES = 128 * 1024;
 
-    /** The agent itself, and the room in which everything begins, as in {@code scripts/java.options}. */
-    private static final long OWN_BYTES = 49 * MEGABYTE;
-
-    /** One of the two rooms of survivors is always empty, and Java does not count it. */
-    private static final long UNCOUNTED_BYTES = 14 * MEGABYTE;
+    private static final long BASE_BYTES = 64 * MEGABYTE;
 
     private HeapRoom() {}
 
-    /**
-     * For how many members there is room, with a tenth of the heap left free.
-     *
-     * @param heapBytes as {@link Runtime#maxMemory} says it
-     */
+    /** Returns the number of members that fit into a heap of this maximum size. */
     public static long members(long heapBytes) {
-        return Math.max(0, (heapBytes / 10 * 9 - OWN_BYTES) / MEMBER_BYTES);
+        return Math.max(0, (heapBytes - BASE_BYTES) / MEMBER_BYTES);
     }
 
-    /** The options of Java that give it the heap that so many members need: both, since it does not grow. */
+    /** Returns the JVM option for a heap that fits the members, with a tenth extra for space that collectors reserve. */
     public static String options(int members) {
-        long bytes = (members * MEMBER_BYTES + OWN_BYTES) / 9 * 10 + UNCOUNTED_BYTES;
-        long megabytes = bytes / MEGABYTE + 1;
-        return "-Xms" + megabytes + "m -Xmx" + megabytes + "m";
+        return "-Xmx" + ((members * MEMBER_BYTES + BASE_BYTES) * 11 / 10 / MEGABYTE + 1) + "m";
     }
 }

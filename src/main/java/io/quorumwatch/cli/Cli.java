@@ -3,14 +3,11 @@ package io.quorumwatch.cli;
 import io.quorumwatch.cli.console.Complaints;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
-/**
- * Runs one command line. Knows nothing of picocli itself, so that a {@link PlainCommand} never loads it.
- */
+/** Runs one command line. */
 public final class Cli {
 
     private final Console console;
@@ -43,10 +40,7 @@ public final class Cli {
     private int run(String... arguments) throws Exception {
         Supplier<Callable<Integer>> named = arguments.length == 0 ? null : commands.get(arguments[0]);
         Callable<Integer> command = named == null ? null : named.get();
-        List<String> rest = List.of(arguments).subList(Math.min(1, arguments.length), arguments.length);
-        if (command instanceof PlainCommand plain && plain.takes(rest)) {
-            return plain.call();
-        }
+
         return command == null
                 ? CommandTree.whole(console, commands).run(withoutArgumentsOfNothing(arguments))
                 : CommandTree.of(console, arguments[0], command).run(arguments);

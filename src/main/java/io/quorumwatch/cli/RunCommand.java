@@ -1,7 +1,7 @@
 package io.quorumwatch.cli;
 
 import io.quorumwatch.Agent;
-import io.quorumwatch.cli.agent.AgentPreparation;
+import io.quorumwatch.Agents;
 import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.ListenOption;
 import io.quorumwatch.cli.agent.LogOptions;
@@ -17,9 +17,8 @@ import io.quorumwatch.profile.Profiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,8 +27,7 @@ import picocli.CommandLine.Option;
 
 /** {@code run}: the agent. */
 @Command(
-        description =
-                "Watches the clusters of a configuration until it is stopped; SIGHUP reads the configuration again.",
+        description = "Monitor the configured clusters until stopped. SIGHUP reloads the configuration.",
         exitCodeList = {
             ExitCode.FAILED_HELP,
             ExitCode.USAGE_HELP,
@@ -37,12 +35,12 @@ import picocli.CommandLine.Option;
             ExitCode.INTERRUPTED_HELP,
             ExitCode.TERMINATED_HELP
         })
-final class RunCommand implements PlainCommand {
+final class RunCommand implements Callable<Integer> {
 
     /** The next one waits for so long: name servers are asked, and nothing else in it takes time. */
     private static final Duration RELOAD = Duration.ofSeconds(30);
 
-    @Option(names = "--config", required = true, paramLabel = "FILE", description = "The configuration file")
+    @Option(names = "--config", required = true, paramLabel = "FILE", description = "Configuration file")
     private @Nullable Path file;
 
     @Mixin
@@ -52,38 +50,20 @@ final class RunCommand implements PlainCommand {
     private ListenOption listen = new ListenOption();
 
     @Override
-    public boolean takes(List<String> arguments) {
-        Map<String, String> values = PlainOptions.read(arguments, Set.of("--config", "--listen"));
-        String config = values == null ? null : values.get("--config");
-        if (values == null || config == null) {
-            return false;
-        }
-        file = Path.of(config);
-        listen.set(values.get("--listen"));
-        return true;
-    }
-
-    @Override
     public Integer call() throws InvalidConfigException, InterruptedException {
-        try (AgentPreparation preparation = new AgentPreparation()) {
-            return run(preparation);
-        }
-    }
 
-    private int run(AgentPreparation preparation) throws InvalidConfigException, InterruptedException {
         // First of all: a signal that nobody waits for ends the process.
         ReloadSignal signal = ReloadSignal.await();
         Path path = Objects.requireNonNull(file);
         Profiles profiles = Profiles.load();
         ConfigVocabulary vocabulary = Commands.vocabulary(profiles);
         AgentConfig config = listen.applyTo(ConfigLoader.load(path, vocabulary));
-        preparation.awaitLog();
+
         log.start(config.agent().id());
         ConfigWarning.log(config);
-        Agent agent = AgentRun.agent(config, preparation.registry(), profiles, List.of());
-        AgentRun run = preparation.take();
+        AgentRun run = new AgentRun();
         run.stopOnSignal(() -> {}, log::stop);
-        run.start(agent, config);
+        Agent agent = run.start(config, profiles, List.of());
         signal.ready(() -> reload(agent, path, vocabulary));
         run.awaitStop();
         return ExitCode.OK;
@@ -94,11 +74,11 @@ final class RunCommand implements PlainCommand {
         try {
             AgentConfig next = listen.applyTo(ConfigLoader.load(path, vocabulary));
             Void done = AgentRun.await(
-                    agent.reload(next, AgentRun.webConfig(next)),
+                    agent.reload(next, Agents.loadWebConfig(next)),
                     RELOAD,
                     failure -> CommandFailure.failed(
                             failure instanceof TimeoutException
-                                    ? "not done within " + RELOAD.toSeconds() + " s"
+                                    ? "reload timed out after " + RELOAD.toSeconds() + " s"
                                     : String.valueOf(failure.getMessage())));
             ConfigWarning.log(next);
         } catch (InvalidConfigException | RuntimeException refused) {

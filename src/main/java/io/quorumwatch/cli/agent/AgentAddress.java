@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.UserInfo;
+import io.quorumwatch.config.Urls;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -31,19 +32,19 @@ public final class AgentAddress {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final String DEFAULT = "http://127.0.0.1:9745";
-    private static final String OTHER = "name another with --url http://HOST:PORT";
+    private static final String OTHER = "set its address with --url http://HOST:PORT";
 
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "The running agent to ask, with user and password where it wants them:"
+            description = "URL of the running agent. For basic authentication use"
                     + " http://USER:PASSWORD@HOST:PORT; default: " + DEFAULT)
     private @Nullable String url;
 
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description = "Who has signed the agent's certificate, in PEM; default: whom this machine trusts")
+            description = "CA certificate (PEM) used to verify the agent; default: system trust store")
     private @Nullable Path authorities;
 
     /** This agent and no other. */
@@ -75,9 +76,8 @@ public final class AgentAddress {
         if (answer.statusCode() == 401) {
             throw CommandFailure.failed(
                     base.authorization == null
-                            ? base.shown
-                                    + ": the agent asks for a user; write it into the address: http://USER:PASSWORD@HOST:PORT"
-                            : base.shown + ": the agent refuses this user or password");
+                            ? base.shown + ": authentication required; use --url http://USER:PASSWORD@HOST:PORT"
+                            : base.shown + ": invalid username or password");
         }
         try {
             JsonNode body = JSON.readTree(new String(answer.body(), StandardCharsets.UTF_8));
@@ -97,7 +97,7 @@ public final class AgentAddress {
 
     private static CommandFailure noAgent(String shown, String path, int status) {
         return CommandFailure.failed(
-                shown + ": what answers there is no agent (status " + status + " for " + path + "); " + OTHER);
+                shown + ": not a Quorumwatch agent (status " + status + " for " + path + "); " + OTHER);
     }
 
     private static HttpResponse<byte[]> send(HttpRequest request, Base base, @Nullable Path authorities) {
@@ -115,11 +115,11 @@ public final class AgentAddress {
                 throw CommandFailure.failed(base.shown + ": " + distrust);
             }
             Throwable cause = failed.getCause();
-            String why = cause == null || cause.getMessage() == null ? "no connection" : cause.getMessage();
+            String why = cause == null || cause.getMessage() == null ? "connection failed" : cause.getMessage();
             throw unreachable(base, why);
         } catch (TimeoutException late) {
             boolean unused = answer.cancel(true);
-            throw unreachable(base, "nothing within " + DEADLINE.toSeconds() + " s");
+            throw unreachable(base, "timed out after " + DEADLINE.toSeconds() + " s");
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();
             throw CommandFailure.failed("interrupted");
@@ -127,8 +127,8 @@ public final class AgentAddress {
     }
 
     private static CommandFailure unreachable(Base base, String why) {
-        return CommandFailure.failed(base.shown + ": no agent answers there (" + why
-                + "); start one with: quorumwatch run --config FILE, or " + OTHER);
+        return CommandFailure.failed(base.shown + ": cannot reach the agent (" + why
+                + "); start it with: quorumwatch run --config FILE, or " + OTHER);
     }
 
     private static HttpResponse.BodySubscriber<byte[]> capped() {
@@ -136,7 +136,7 @@ public final class AgentAddress {
         return HttpResponse.BodySubscribers.mapping(
                 HttpResponse.BodySubscribers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> {
                     if (body.size() + bytes.length > MOST_BYTES) {
-                        throw new IllegalStateException("more than " + (MOST_BYTES >> 20) + " MiB");
+                        throw new IllegalStateException("response exceeds " + (MOST_BYTES >> 20) + " MiB");
                     }
                     body.write(bytes, 0, bytes.length);
                 })),
@@ -165,8 +165,8 @@ public final class AgentAddress {
             }
             throw CommandFailure.usage("--url: expected http://HOST:PORT or https://HOST:PORT"
                     + (text.contains("@")
-                            ? "; write special characters of user and password as %XX"
-                            : " but was '" + text + "'"));
+                            ? "; encode special characters in the username and password as %XX"
+                            : " but was '" + Urls.redact(text) + "'"));
         }
     }
 

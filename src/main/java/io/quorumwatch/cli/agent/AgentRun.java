@@ -1,12 +1,17 @@
 package io.quorumwatch.cli.agent;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
+import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
+import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.quorumwatch.Agent;
+import io.quorumwatch.Agents;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.WebConfig;
-import io.quorumwatch.config.WebConfigLoader;
 import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.profile.Profiles;
@@ -18,7 +23,6 @@ import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.file.FileSystemOptions;
 import java.net.BindException;
 import java.net.UnknownHostException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,12 +63,8 @@ public final class AgentRun {
     private final CountDownLatch stopped = new CountDownLatch(1);
 
     public AgentRun() {
-        this(VertxMetrics.newRegistry());
-    }
-
-    /** @param registry the registry that Vert.x measures itself with, and that of the agent which is to be started */
-    AgentRun(PrometheusMeterRegistry registry) {
-        this.registry = registry;
+        registry = VertxMetrics.newRegistry();
+        registerProcessMetrics(registry.getPrometheusRegistry());
         VertxOptions options = new VertxOptions()
                 .setEventLoopPoolSize(LOOPS)
                 .setMaxEventLoopExecuteTime(BLOCKED_MILLIS)
@@ -78,6 +78,15 @@ public final class AgentRun {
         vertx = VertxMetrics.builder(options, registry).build();
     }
 
+    /** Only the executable does this; a host application instruments its own JVM. */
+    private static void registerProcessMetrics(PrometheusRegistry registry) {
+        ProcessMetrics.builder().register(registry);
+        JvmMemoryMetrics.builder().register(registry);
+        JvmBufferPoolMetrics.builder().register(registry);
+        JvmGarbageCollectorMetrics.builder().register(registry);
+        JvmThreadsMetrics.builder().register(registry);
+    }
+
     public Vertx vertx() {
         return vertx;
     }
@@ -85,23 +94,16 @@ public final class AgentRun {
     /** Starts the agent and waits until it serves. */
     public Agent start(AgentConfig config, Profiles profiles, List<Routes> routes)
             throws InvalidConfigException, InterruptedException {
-        Agent starting = agent(config, registry, profiles, routes);
+        Agent starting = new Agent(config, registry, profiles, new SystemClock(), Agents.loadWebConfig(config), routes);
         start(starting, config);
         return starting;
-    }
-
-    /** An agent of this process. */
-    public static Agent agent(
-            AgentConfig config, PrometheusMeterRegistry registry, Profiles profiles, List<Routes> routes)
-            throws InvalidConfigException {
-        return new Agent(config, registry, profiles, new SystemClock(), webConfig(config), routes);
     }
 
     /**
      * Starts the agent, which was made with the same registry, and waits until it has begun to look at everything, however long that
      * takes. When the process is asked to end meanwhile, waits until all has stopped.
      */
-    public void start(Agent starting, AgentConfig config) throws InterruptedException {
+    private void start(Agent starting, AgentConfig config) throws InterruptedException {
         Instant begun = Instant.now();
         Future<String> begins = vertx.deployVerticle(starting);
         agent = starting;
@@ -129,18 +131,12 @@ public final class AgentRun {
     private static CommandFailure complaint(AgentConfig config, Throwable failure) {
         String why = failure instanceof BindException
                 ? failure.getMessage()
-                : failure instanceof UnknownHostException ? "no address is known by that name" : null;
+                : failure instanceof UnknownHostException ? "unknown host" : null;
         return CommandFailure.failed(
                 why == null
-                        ? "the agent did not start: " + failure
+                        ? "the agent failed to start: " + failure
                         : "cannot listen on " + config.http().host() + ":"
                                 + config.http().port() + ": " + why + "; choose another address with --listen");
-    }
-
-    /** Users and certificate of its HTTP server, read anew. */
-    public static WebConfig webConfig(AgentConfig config) throws InvalidConfigException {
-        Path file = config.http().webConfigFile();
-        return file == null ? WebConfig.OPEN : WebConfigLoader.load(file);
     }
 
     /**

@@ -27,8 +27,8 @@ final class AgentTrust {
             return context;
         } catch (IOException | GeneralSecurityException unusable) {
             throw CommandFailure.usage(
-                    "--ca-file: found " + (Files.isReadable(authorities) ? "no certificate in" : "no readable file")
-                            + " '" + authorities + "'; name a file with certificates in PEM");
+                    "--ca-file: " + (Files.isReadable(authorities) ? "no certificate in" : "cannot read") + " '"
+                            + authorities + "'; expected a file with PEM certificates");
         }
     }
 
@@ -41,9 +41,9 @@ final class AgentTrust {
         String refused = null;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertPathBuilderException) {
-                return "its certificate is not trusted: nobody "
-                        + (authorities == null ? "whom this machine knows" : "in " + authorities)
-                        + " has signed it; name the signer's certificate with --ca-file FILE";
+                return "the certificate is not trusted: its issuer is not "
+                        + (authorities == null ? "in the system trust store" : "in " + authorities)
+                        + "; pass the CA certificate with --ca-file FILE";
             }
             if (cause instanceof CertificateException) {
                 refused = cause.getMessage();
@@ -51,7 +51,7 @@ final class AgentTrust {
         }
         return refused == null
                 ? null
-                : "its certificate does not fit (" + refused
-                        + "); name with --url a host that it is for, or renew it if it has expired";
+                : "certificate verification failed (" + refused
+                        + "); use a host name from the certificate in --url, or renew it if it has expired";
     }
 }

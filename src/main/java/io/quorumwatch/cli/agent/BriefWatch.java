@@ -23,12 +23,10 @@ public final class BriefWatch {
 
     public BriefWatch(AgentConfig config, Duration length) {
         this.length = length;
-        this.config = new AgentConfig(
-                new AgentSettings(config.agent().id(), null),
-                new HttpSettings("127.0.0.1", 0, null),
-                new NotifySettings(List.of(), List.of()),
-                config.clusters(),
-                config.maintenance());
+        this.config = config.withAgent(new AgentSettings(
+                        config.agent().id(), null, config.agent().maxMembers()))
+                .withHttp(new HttpSettings("127.0.0.1", 0, null))
+                .withNotification(new NotifySettings(List.of(), List.of()));
     }
 
     /** Watches, lets it be reported, and stops; returns what the report said. */

@@ -62,13 +62,13 @@ public final class DiscoveredMembers {
         AgentConfig found = AgentRun.await(
                 vertx.deployVerticle(discovery).compose(id -> discovery.watch(config)),
                 SLACK,
-                failure -> CommandFailure.failed("members cannot be discovered: " + failure));
-        Map<String, List<DiscoveryProblem>> problems =
-                AgentRun.await(discovery.problems(), SLACK, failure -> CommandFailure.failed("no answer: " + failure));
+                failure -> CommandFailure.failed("member discovery failed: " + failure));
+        Map<String, List<DiscoveryProblem>> problems = AgentRun.await(
+                discovery.problems(), SLACK, failure -> CommandFailure.failed("member discovery failed: " + failure));
         Void ended = AgentRun.await(
                 vertx.undeploy(discovery.deploymentID()),
                 SLACK,
-                failure -> CommandFailure.failed("the discovery did not end: " + failure));
+                failure -> CommandFailure.failed("member discovery failed to stop: " + failure));
         found.clusters().forEach(cluster -> {
             if (cluster.discover() != null) {
                 List<String> complaints = problems.getOrDefault(cluster.name(), List.of()).stream()

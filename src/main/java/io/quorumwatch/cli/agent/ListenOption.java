@@ -13,13 +13,8 @@ public final class ListenOption {
     @Option(
             names = "--listen",
             paramLabel = "HOST:PORT",
-            description = "Where to listen, instead of what the configuration says; port 0 picks one and logs it")
+            description = "Listen address; overrides http.listen. Port 0 picks a free port and logs it")
     private @Nullable String listen;
-
-    /** Takes what was said without picocli. */
-    public void set(@Nullable String address) {
-        listen = address;
-    }
 
     /** The configuration with what was said here. */
     public AgentConfig applyTo(AgentConfig config) {
@@ -28,11 +23,11 @@ public final class ListenOption {
         }
         ListenAddress address = ListenAddress.parse(listen);
         if (address == null) {
-            throw CommandFailure.usage("--listen: found '" + listen + "'; give " + ListenAddress.ALLOWED
+            throw CommandFailure.usage("--listen: found '" + listen + "'; expected " + ListenAddress.ALLOWED
                     + ", such as 127.0.0.1:9745 or [::1]:0");
         }
         HttpSettings http =
                 new HttpSettings(address.host(), address.port(), config.http().webConfigFile());
-        return new AgentConfig(config.agent(), http, config.notification(), config.clusters(), config.maintenance());
+        return config.withHttp(http);
     }
 }

@@ -14,11 +14,10 @@ public final class LogOptions {
     @Option(
             names = {"--log.format", "--format"},
             paramLabel = "json|text|auto",
-            description =
-                    "How the log is written on standard output; default: auto, text on a terminal, else JSON lines")
+            description = "Log format on standard output; default: auto (text on a terminal, otherwise JSON lines)")
     private @Nullable String format;
 
-    @Option(names = "--log.debug", description = "Also log what happens all the time, such as every round")
+    @Option(names = "--log.debug", description = "Enable debug logging")
     private boolean debug;
 
     private @Nullable Logging logging;

@@ -59,7 +59,7 @@ public final class ReloadSignal {
                     .addKeyValue("reason", "the process was started with SIGHUP ignored, as nohup does")
                     .addKeyValue(
                             "remedy",
-                            "start it with setsid or by a service manager, or restart it to have a changed file read")
+                            "Start the agent with setsid or a service manager, or restart it to apply configuration changes")
                     .log("reload_unavailable");
         }
         var unused = reload.complete(action);

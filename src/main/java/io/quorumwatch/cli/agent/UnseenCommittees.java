@@ -48,14 +48,17 @@ public final class UnseenCommittees {
     }
 
     private static String why(JsonNode cluster, String reason) {
+        if (cluster.path("members").isEmpty()) {
+            return reason + "  Status unknown: no members were discovered";
+        }
         int up = 0;
         for (JsonNode member : cluster.path("members")) {
             up += member.path("up").asBoolean() ? 1 : 0;
         }
-        return reason + "  it cannot be told how it is: "
-                + up + " of " + Counted.of(cluster.path("members").size(), "member") + " answered, and "
+        return reason + "  Status unknown: "
+                + up + " of " + Counted.of(cluster.path("members").size(), "member") + " responded, and "
                 + (reason.equals(UnknownReason.LEADER_UNKNOWN.word())
-                        ? "it was not seen whether they lead"
-                        : "no majority of its committee was seen");
+                        ? "the leader could not be determined"
+                        : "no majority was observed");
     }
 }

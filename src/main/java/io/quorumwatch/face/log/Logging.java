@@ -9,7 +9,6 @@ import ch.qos.logback.core.encoder.Encoder;
 import java.time.ZoneId;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
-import org.slf4j.helpers.SubstituteLoggerFactory;
 
 /** The log of a running agent, on standard output. */
 public final class Logging implements AutoCloseable {
@@ -26,17 +25,13 @@ public final class Logging implements AutoCloseable {
      * @param format how lines are written
      * @param nodeId the agent's name
      * @param debug whether the agent's own debug events are logged too
-     * @throws IllegalStateException when another thread is just setting up the log. SLF4J gives out a stand-in for so long, and what is
-     *     said to that does not count.
      */
     public static Logging start(LogFormat format, String nodeId, boolean debug) {
         return start(LoggerFactory.getILoggerFactory(), format, nodeId, debug);
     }
 
     static Logging start(ILoggerFactory factory, LogFormat format, String nodeId, boolean debug) {
-        if (factory instanceof SubstituteLoggerFactory) {
-            throw new IllegalStateException("another thread is just setting up the log");
-        }
+
         if (factory instanceof LoggerContext context) {
             // Not reset(), which opens the root for everything until it is set again: what libraries log just then,
             // on other threads, would still be on its way when the appender is there.
@@ -51,6 +46,19 @@ public final class Logging implements AutoCloseable {
             root.addAppender(appender);
         }
         return new Logging(factory);
+    }
+
+    /**
+     * Sends warnings to standard error and drops the rest, because standard output belongs to the command. Only the executable calls
+     * this; an explicit {@code logback.configurationFile} takes precedence.
+     */
+    public static void warningsOnly() {
+        if (System.getProperty("logback.configurationFile") == null
+                && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            forget(context);
+            levels(context, Level.WARN)
+                    .addAppender(console(context, new TextLogEncoder(ZoneId::systemDefault), "System.err"));
+        }
     }
 
     /** Says nothing of what happens to clusters, because something else shows it; the agent's own troubles are still told. */

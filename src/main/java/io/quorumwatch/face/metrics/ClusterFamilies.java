@@ -50,6 +50,7 @@ final class ClusterFamilies {
         FAMILIES.put(MetricNames.ROUND_INTERVAL, ClusterFamilies::roundInterval);
         FAMILIES.put(MetricNames.ROUND_PARTICIPANTS, figure(Condition.ROUND_STALL.key(), Figures.PARTICIPANTS));
         FAMILIES.put(MetricNames.ATTESTATION_EXPIRY, signal(Signal.ATTESTATION_EXPIRY));
+        FAMILIES.put(MetricNames.CERTIFICATE_EXPIRY, ClusterFamilies::certificateExpiry);
         FAMILIES.put(MetricNames.CHAIN_HEAD_AGE, signal(Signal.HEAD_AGE));
         FAMILIES.put(MetricNames.MESSAGES_OPEN, signal(Signal.MESSAGES_OPEN));
         FAMILIES.put(MetricNames.MESSAGES_INVALID, signal(Signal.MESSAGES_INVALID));
@@ -108,6 +109,11 @@ final class ClusterFamilies {
         for (MemberReading reading : cluster.readings(now)) {
             samples.add(reading.seen() ? 1 : 0, cluster.name(), reading.member());
         }
+    }
+
+    private static void certificateExpiry(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        cluster.certificateExpiries()
+                .forEach((member, expiry) -> samples.add(expiry.getEpochSecond(), cluster.name(), member));
     }
 
     private static void memberRole(FamilySamples samples, ClusterMeters cluster, Instant now) {

@@ -28,6 +28,7 @@ final class ClusterMeters {
     private final Map<String, MemberReading> readings = new HashMap<>();
     private final Map<String, MemberReading> pagesBefore = new HashMap<>();
     private final SortedMap<String, ConditionLedger> conditions = new TreeMap<>();
+    private final Map<String, Instant> certificateExpiries = new HashMap<>();
     private final Instant[] saidAt = new Instant[SIGNALS.length];
     private final long[] failures = new long[ScrapeFailure.values().length];
     private final LeaderTally leaders = new LeaderTally();
@@ -54,6 +55,7 @@ final class ClusterMeters {
         cluster = changed;
         readings.keySet().retainAll(changed.members());
         pagesBefore.keySet().retainAll(changed.members());
+        certificateExpiries.keySet().retainAll(changed.members());
         leaders.keepMembers(changed.members());
         conditions.keySet().retainAll(changed.conditions());
         addConditions();
@@ -72,6 +74,10 @@ final class ClusterMeters {
             pagesBefore.put(reading.member(), last);
         }
         leaders.take(reading, readings(reading.answeredAt()));
+        Instant expiry = reading.status().certificateExpiry();
+        if (expiry != null) {
+            certificateExpiries.put(reading.member(), expiry);
+        }
         scrapeDuration.observe(Math.max(0, seconds(reading.askedAt(), reading.answeredAt())));
         if (reading.failure() != null) {
             failures[reading.failure().ordinal()]++;
@@ -184,6 +190,11 @@ final class ClusterMeters {
 
     double leaderChanges() {
         return leaders.changes();
+    }
+
+    /** Kept across failed scrapes, because an expired certificate is what makes them fail. */
+    Map<String, Instant> certificateExpiries() {
+        return certificateExpiries;
     }
 
     RoundTally rounds() {

@@ -99,6 +99,12 @@ public enum MetricNames {
             "Expiry time of the member's attestation ticket in seconds since the Unix epoch.",
             "watched",
             "member"),
+    CERTIFICATE_EXPIRY(
+            Type.GAUGE,
+            "member_certificate_expiry_timestamp_seconds",
+            "Expiry time of the TLS certificate last presented by the member, in seconds since the Unix epoch.",
+            "watched",
+            "member"),
     CHAIN_HEAD_AGE(
             Type.GAUGE,
             "chain_head_age_seconds",

@@ -3,6 +3,7 @@ package io.quorumwatch.face.notify;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.AgentConfig.Webhook;
 import io.quorumwatch.config.SecretText;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Retry;
 import io.quorumwatch.time.Timers;
@@ -13,6 +14,7 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -140,8 +142,7 @@ final class Courier {
                 return;
             }
             busy = false;
-            listener.attempted(
-                    receiver, attempt.failed() ? String.valueOf(attempt.cause().getMessage()) : null);
+            listener.attempted(receiver, attempt.failed() ? describe(attempt.cause()) : null);
             if (attempt.succeeded()) {
                 outbox.delivered(next, clock.wall());
                 retry.succeeded();
@@ -151,6 +152,10 @@ final class Courier {
                 retry.later();
             }
         });
+    }
+
+    private String describe(Throwable failure) {
+        return Urls.scrub(String.valueOf(failure.getMessage()), URI.create(receiver.url()));
     }
 
     private void askLater() {
@@ -171,8 +176,7 @@ final class Courier {
                         asked.result().exceptionHandler(end -> {}).connection().close();
             }
             if (!stopped) {
-                listener.asked(
-                        receiver, asked.failed() ? String.valueOf(asked.cause().getMessage()) : null);
+                listener.asked(receiver, asked.failed() ? describe(asked.cause()) : null);
             }
         });
     }

@@ -39,7 +39,7 @@ class AgentTrustTest {
         assertThat(cli.run(command, "--url", agent.url()).errLines())
                 .singleElement()
                 .asString()
-                .startsWith("quorumwatch: " + agent.url() + ": its certificate is not trusted")
+                .startsWith("quorumwatch: " + agent.url() + ": the certificate is not trusted")
                 .contains("--ca-file FILE")
                 .doesNotContain("quorumwatch run");
         assertThat(cli.run(command, "--url", agent.url(), "--ca-file", TLS + "authority.pem")
@@ -56,7 +56,7 @@ class AgentTrustTest {
         assertThat(ended.errLines())
                 .singleElement()
                 .asString()
-                .contains("does not fit", "127.0.0.1", "--url")
+                .contains("verification failed", "127.0.0.1", "--url")
                 .doesNotContain("--ca-file");
     }
 
@@ -66,7 +66,7 @@ class AgentTrustTest {
         assertThat(ended.errLines())
                 .singleElement()
                 .asString()
-                .contains("does not fit", "2021", "expired")
+                .contains("verification failed", "2021", "expired")
                 .doesNotContain("--ca-file");
     }
 
@@ -75,7 +75,7 @@ class AgentTrustTest {
     void aFileWithoutCertificatesIsAMistakeOnTheCommandLine(String file) {
         Ended ended = cli.run("status", "--url", agent.url(), "--ca-file", TLS + file);
         assertThat(ended.code()).isEqualTo(ExitCode.USAGE);
-        assertThat(ended.errLines()).singleElement().asString().contains("--ca-file: found no", TLS + file, "PEM");
+        assertThat(ended.errLines()).singleElement().asString().contains("--ca-file: ", TLS + file, "PEM");
         assertThat(agent.asked()).isEmpty();
     }
 }

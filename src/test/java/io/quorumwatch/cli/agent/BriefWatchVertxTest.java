@@ -53,7 +53,7 @@ class BriefWatchVertxTest {
         assertThat(directory.resolve("journal")).doesNotExist();
         assertThatThrownBy(() -> asked.get(0).get("/health"))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("no agent answers there");
+                .hasMessageContaining("cannot reach the agent");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.quorumwatch.config.AgentConfig.NotifySettings;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class ListenOptionTest {
 
@@ -26,7 +27,7 @@ class ListenOptionTest {
 
     @Test
     void replacesTheAddressAndNothingElse() {
-        option.set("[::1]:0");
+        var unused = new CommandLine(option).parseArgs("--listen", "[::1]:0");
 
         assertThat(option.applyTo(CONFIG).http()).isEqualTo(new HttpSettings("::1", 0, WEB));
     }
@@ -38,7 +39,7 @@ class ListenOptionTest {
 
     @Test
     void whatIsNoAddressIsAMistakeOfTheCaller() {
-        option.set("9745");
+        var unused = new CommandLine(option).parseArgs("--listen", "9745");
 
         assertThatExceptionOfType(CommandFailure.class)
                 .isThrownBy(() -> assertThat(option.applyTo(CONFIG)).isNull())

@@ -34,16 +34,13 @@ class UnseenCommitteesTest {
         says("acme", "leader", "null", "unknown", reason);
         assertThat(among("acme"))
                 .containsExactly(entry(
-                        "acme",
-                        reason
-                                + "  it cannot be told how it is: 1 of 2 members answered, and no majority of its committee"
-                                + " was seen"));
+                        "acme", reason + "  Status unknown: 1 of 2 members responded, and no majority was observed"));
     }
 
     @Test
     void tellsOfMembersOfWhichItWasNotSeenWhetherTheyLead() {
         says("acme", "leader", "null", "unknown", "leader-unknown");
-        assertThat(among("acme").get("acme")).endsWith("it was not seen whether they lead");
+        assertThat(among("acme").get("acme")).endsWith("the leader could not be determined");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.quorumwatch.face.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
-import org.slf4j.helpers.SubstituteLoggerFactory;
 
 class LoggingTest {
 
@@ -38,8 +36,7 @@ class LoggingTest {
         } finally {
             System.setOut(standardOutput);
             global.start();
-            assertThat(new QuietStart().configure(global))
-                    .isEqualTo(Configurator.ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY);
+            Logging.warningsOnly();
         }
         assertThat(written.toString(StandardCharsets.UTF_8).lines())
                 .singleElement()
@@ -51,7 +48,7 @@ class LoggingTest {
 
     @Test
     void isAtNoMomentMoreOpenThanItWillBe() {
-        assertThat(new QuietStart().configure(context)).isNotNull();
+        context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.WARN);
         Logger library = context.getLogger("io.netty.something");
         List<Boolean> open = new ArrayList<>();
         context.addListener(new OnChange(() -> open.add(library.isDebugEnabled())));
@@ -88,20 +85,7 @@ class LoggingTest {
     }
 
     @Test
-    void aStandInForALogThatIsBeingSetUpIsNotTakenForIt() {
-        assertThatIllegalStateException()
-                .isThrownBy(() -> Logging.start(new SubstituteLoggerFactory(), LogFormat.JSON, "watcher-1", false))
-                .withMessage("another thread is just setting up the log");
-    }
-
-    @Test
-    void beginsWithWarningsOnStandardErrorUntilItIsStarted() {
-        assertThat(ServiceLoader.load(Configurator.class)).hasAtLeastOneElementOfType(QuietStart.class);
-        assertThat(new QuietStart().configure(context))
-                .isEqualTo(Configurator.ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY);
-        assertThat(context.getLogger("io.quorumwatch.Agent").getEffectiveLevel())
-                .isEqualTo(Level.WARN);
-        assertThat(context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender("standard-output"))
-                .isNull();
+    void registersNoConfiguratorThatWouldChangeAHostsLogging() {
+        assertThat(ServiceLoader.load(Configurator.class)).isEmpty();
     }
 }
