@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
 /** {@code demo}: an embedded simulated committee with the agent on it. */
 @Command(
         description = {
-            "Watches an embedded simulated committee, and does to it what you ask for: by key on a terminal, with"
-                    + " --scenario, or by HTTP (POST /api/v1/demo/faults/FAULT, DELETE /api/v1/demo/faults).",
+            "Monitor a simulated zipnet committee with an aggregator and two clients. Inject faults with the keyboard, with"
+                    + " --scenario, or over HTTP (POST /api/v1/demo/faults/FAULT, DELETE /api/v1/demo/faults).",
         },
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
@@ -56,10 +56,13 @@ final class DemoCommand implements Callable<Integer> {
             names = "--members",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Members of the committee, 1 to 9; default: 3")
+            description = "Number of committee servers, 1 to 9; default: 3")
     private int members = 3;
 
-    @Option(names = "--scenario", paramLabel = "NAME", description = "Plays a course of faults; 'list' names them")
+    @Option(
+            names = "--scenario",
+            paramLabel = "NAME",
+            description = "Run a fault scenario; 'list' shows the available ones")
     private @Nullable String scenario;
 
     @Mixin
@@ -133,7 +136,7 @@ final class DemoCommand implements Callable<Integer> {
         try {
             return MemberLogFiles.create(options);
         } catch (IOException failure) {
-            throw CommandFailure.failed("the members' logs cannot be written: " + failure.getMessage());
+            throw CommandFailure.failed("cannot create the demo logs: " + failure.getMessage());
         }
     }
 
@@ -148,13 +151,16 @@ final class DemoCommand implements Callable<Integer> {
                 .append("ms, round-deadline: ")
                 .append(options.roundDeadline().toMillis())
                 .append("ms, expected-clients: 2}\n    members:\n");
-        ports.forEach((name, port) -> yaml.append("      - {name: ")
-                .append(name)
-                .append(", metrics: \"http://127.0.0.1:")
-                .append(port)
-                .append("/metrics\", logs: {file: ")
-                .append(Json.encode(logs.of(name).toString()))
-                .append("}}\n"));
+        options.roles()
+                .forEach((name, role) -> yaml.append("      - {name: ")
+                        .append(name)
+                        .append(", role: ")
+                        .append(role)
+                        .append(", metrics: \"http://127.0.0.1:")
+                        .append(ports.get(name))
+                        .append("/metrics\", logs: {file: ")
+                        .append(Json.encode(logs.of(name).toString()))
+                        .append("}}\n"));
         ConfigVocabulary vocabulary = Commands.vocabulary(profiles);
         return listen.applyTo(ConfigLoader.parse(yaml.toString(), Path.of("demo.yaml"), vocabulary));
     }
@@ -163,14 +169,15 @@ final class DemoCommand implements Callable<Integer> {
         String base = "http://" + agent.listen();
         String cluster = committee.options().instance();
         return List.of(
-                "Quorumwatch watches a simulated committee of "
-                        + committee.members().size() + ", " + cluster + ".",
-                "  page      " + base + "/",
+                "Monitoring " + cluster + ", a simulated committee of "
+                        + committee.members().size() + " with an aggregator and "
+                        + committee.options().clients() + " clients.",
+                "  web UI    " + base + "/",
                 "  health    " + base + "/health",
                 "  metrics   " + base + "/metrics",
                 "  cluster   " + base + "/api/v1/clusters/" + cluster,
                 "  incidents " + base + "/api/v1/incidents",
-                "  in words  scripts/quorumwatch explain --url " + base,
+                "  explain   quorumwatch explain --url " + base,
                 "  logs      " + logs.directory(),
                 "  faults    " + base + "/api/v1/demo/faults");
     }

@@ -40,6 +40,10 @@ public record CommitteeEvent(Instant at, String member, Kind kind, String group,
         SYNC_COMPLETED,
         ROUND_OPENED,
         PARTIAL_SUBMITTED,
-        ROUND_FINALIZED
+        ROUND_FINALIZED,
+        AGGREGATE_SUBMITTED,
+        AGGREGATE_FORWARDED,
+        CLIENT_REGISTERED,
+        ENVELOPE_SEALED
     }
 }

@@ -2,7 +2,10 @@ package io.quorumwatch.simulate;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * What kind of committee is simulated. Start from {@link #defaults()} or {@link #demo()} and change what matters.
@@ -32,6 +35,8 @@ public record CommitteeOptions(
         Duration restartDowntime) {
 
     public static final int MOST_MEMBERS = 9;
+
+    static final String AGGREGATOR = "aggregator";
 
     /** Which names the pages carry. */
     public enum Vocabulary {
@@ -92,6 +97,21 @@ public record CommitteeOptions(
             names.add("server-" + i);
         }
         return List.copyOf(names);
+    }
+
+    List<String> clientNames() {
+        return IntStream.rangeClosed(1, clients)
+                .mapToObj(number -> "client-" + number)
+                .toList();
+    }
+
+    /** The role of every node by name: servers first, then the aggregator and the clients. */
+    public Map<String, String> roles() {
+        Map<String, String> roles = new LinkedHashMap<>();
+        names().forEach(name -> roles.put(name, "committee"));
+        roles.put(AGGREGATOR, "aggregator");
+        clientNames().forEach(name -> roles.put(name, "client"));
+        return roles;
     }
 
     public CommitteeOptions withMembers(int changed) {

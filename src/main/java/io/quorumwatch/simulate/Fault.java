@@ -15,71 +15,75 @@ public enum Fault implements Word {
      */
     KILL(
             Needs.MEMBER,
-            "ends a member's process at once; its port refuses",
-            "member-down at once, a new leader within 4 s, round-stall until it is back"),
+            "Kill a server; its port refuses connections",
+            "member-down immediately, a new leader within 4 s, round-stall until the server is back"),
     /** The process ends and starts again after the downtime: its counters begin anew and it catches up (section 3.4). */
     RESTART(
             Needs.MEMBER,
-            "ends a member's process and starts it again a few seconds later; its counters begin anew and it catches up",
-            "a restart, no page; rounds pause for some seconds"),
+            "Restart a server; its counters reset and it catches up",
+            "no page; rounds pause for a few seconds"),
     /**
      * The process stands still, as with {@code SIGSTOP}: it accepts connections and answers nothing. Its peers drop it and go on. When it
      * wakes it is still what it was: an old leader leads on, alone, until it is bonded again (sections 3.4 and 10.5).
      */
     PAUSE(
             Needs.MEMBER,
-            "freezes a member: it accepts connections but answers nothing until healed, then wakes as what it was",
-            "member-down by time-outs, a new leader, and leader-multiple for a while after waking"),
+            "Freeze a server; it accepts connections but does not respond",
+            "member-down (timeouts), a new leader, and briefly leader-multiple after it resumes"),
     /** Two sides that do not hear each other. Both get a leader and both go on committing (sections 3.4 and 10.6). */
     PARTITION(
             Needs.SIDE,
-            "cuts all links between the named members and the others; both sides go on with a leader each",
-            "partition, leader-multiple and history-diverging, round-stall"),
+            "Isolate the given servers; each side elects a leader",
+            "partition, leader-multiple, history-diverging and round-stall"),
     /**
      * The links between two members only. Between followers nothing happens in Raft (section 10.10). Between the leader and a follower
      * there may be two stable leaders, of which the old one cannot commit (section 3.4, partial cut).
      */
     CUT(
             Needs.LINK,
-            "cuts the link between two members, both ways",
-            "bond-missing on exactly these two; leader-multiple when one of them leads"),
+            "Cut the link between two servers",
+            "bond-missing on both servers; leader-multiple if one of them is the leader"),
     /**
      * The member's ticket for the committee expires and is not renewed: all others end their bonds to it within a second, it elects itself
      * and commits alone for ever (section 10.7). The collections' groups ask for no ticket and are not touched.
      */
     EXPIRE_TICKET(
             Needs.MEMBER,
-            "lets a member's ticket expire: the others expel it from the committee and it goes on alone",
-            "leader-multiple, one member with 0 bonds, history-diverging, round-stall"),
+            "Expire a server's attestation ticket; its peers reject it",
+            "attestation-refused, leader-multiple, history-diverging and round-stall"),
     /** The page is right but comes late and in drops, after any sensible deadline. The committee itself is not disturbed. */
-    SLOW(
-            Needs.MEMBER,
-            "makes a member answer late and in drops",
-            "member-down by time-outs; no other member's look is delayed and the committee is healthy"),
+    SLOW(Needs.MEMBER, "Slow down a server's metrics endpoint", "member-down (timeouts); the committee stays healthy"),
     /**
      * The member takes part in everything but submits no share of any round. Rounds open and are given up after the deadline, so commits go
      * on while no round is finalized (section 3.6).
      */
     STALL_ROUNDS(
             Needs.MEMBER,
-            "makes a member withhold its shares: commits go on, rounds do not",
-            "round-stall, with a leader, all bonds and a moving commit index"),
+            "Stop a server from submitting partials",
+            "round-stall, although the leader, bonds and commits are healthy"),
     /**
      * The clients are gone: rounds are finalized with nobody in them. Pages do not show it, because participants are only logged; so from
      * pages alone a watcher keeps quiet and says that it cannot judge it.
      */
     NO_PARTICIPANTS(
             Needs.NOTHING,
-            "takes all clients away: rounds are finalized with 0 participants, which only logs show",
-            "participants-zero where logs are read; a blind spot otherwise"),
+            "Make all clients idle; rounds finalize with 0 participants",
+            "participants-zero, detected from the logs"),
     /**
      * The bond between two members exists on one side only, and both gauges go on counting it because mosaik does not write them when it
      * drops a doubled bond. Active from the start it splits the first election (section 10.3).
      */
     HALF_BOND(
             Needs.LINK,
-            "loses the bond between two members while both gauges go on counting it",
-            "leader-multiple when one of them leads, although all bonds seem to be there");
+            "Drop a bond that both servers still report as active",
+            "leader-multiple if one of them is the leader, with no bond reported missing"),
+    /** The aggregator's process ends. The leader keeps opening rounds, and none gets an aggregate. */
+    KILL_AGGREGATOR(Needs.NOTHING, "Kill the aggregator", "member-down and round-stall, caused by aggregator-stopped"),
+    /** The aggregator serves metrics but forwards nothing. */
+    MUTE_AGGREGATOR(
+            Needs.NOTHING,
+            "Stop the aggregator from forwarding aggregates",
+            "round-stall, caused by aggregate-missing");
 
     /** What a fault is done to. */
     public enum Needs implements Word {

@@ -29,7 +29,7 @@ final class FaultInjector {
             case PAUSE -> members.forEach(this::pause);
             case SLOW, STALL_ROUNDS -> members.forEach(member -> note(fault, List.of(member)));
             case EXPIRE_TICKET -> members.forEach(this::expireTicket);
-            case CUT, PARTITION, NO_PARTICIPANTS -> note(fault, members);
+            case CUT, PARTITION, NO_PARTICIPANTS, KILL_AGGREGATOR, MUTE_AGGREGATOR -> note(fault, members);
             case HALF_BOND -> halfBond(members.get(0), members.get(1));
         }
     }
@@ -81,7 +81,7 @@ final class FaultInjector {
     private MemberProcess running(String member) {
         MemberProcess process = universe.process(member);
         if (process == null) {
-            throw new IllegalStateException(member + " has no process now; heal or restart it first");
+            throw new IllegalStateException(member + " is not running; heal or restart it first");
         }
         return process;
     }
@@ -115,6 +115,9 @@ final class FaultInjector {
         List<ActiveFault> healed = universe.faults.active();
         universe.faults.clear();
         for (ActiveFault fault : healed) {
+            if (fault.fault() == Fault.KILL_AGGREGATOR) {
+                universe.publishers.startAggregator();
+            }
             for (String member : fault.members()) {
                 heal(fault.fault(), member);
             }

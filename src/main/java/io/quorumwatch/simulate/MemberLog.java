@@ -30,6 +30,8 @@ public final class MemberLog {
 
     private static final String FULL_NETWORK = "network:full";
     private static final String SERVER = "zipnet_node::roles::server";
+    private static final String AGGREGATOR = "zipnet_node::roles::aggregator";
+    private static final String CLIENT = "zipnet_node::roles::client";
     private static final String WORKER = "mosaik::groups::group::worker";
     private static final String BOND = "mosaik::groups::bond";
     private static final String BOND_WORKER = "mosaik::groups::bond::worker";
@@ -142,6 +144,10 @@ public final class MemberLog {
         form(Kind.ROUND_OPENED, "INFO", SERVER, "opening round", "instance", "round", "participants");
         form(Kind.PARTIAL_SUBMITTED, "INFO", SERVER, "submitted partial", "instance", "round");
         form(Kind.ROUND_FINALIZED, "INFO", SERVER, "round finalized", "instance", "round", "participants", "servers");
+        form(Kind.AGGREGATE_SUBMITTED, "INFO", SERVER, "SubmitAggregate", "instance", "round");
+        form(Kind.AGGREGATE_FORWARDED, "INFO", AGGREGATOR, "forwarded aggregate", "instance", "round", "participants");
+        form(Kind.CLIENT_REGISTERED, "INFO", AGGREGATOR, "registering client bundle", "instance", "client");
+        form(Kind.ENVELOPE_SEALED, "INFO", CLIENT, "sealed envelope", "instance", "round");
     }
 
     private final String instance;

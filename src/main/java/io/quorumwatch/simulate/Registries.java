@@ -34,8 +34,7 @@ final class Registries {
 
     private void enterClients(long now) {
         ReplicatedCollection clients = process.collection(GroupKind.CLIENTS);
-        for (int i = 1; i <= universe.options.clients(); i++) {
-            String client = "client-" + i;
+        for (String client : universe.options.clientNames()) {
             if (!clients.contains(client)) {
                 process.group(GroupKind.CLIENTS).raft().propose(new Command.Register(client));
                 proposedAt = now;

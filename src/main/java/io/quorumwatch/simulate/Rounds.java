@@ -74,7 +74,7 @@ final class Rounds implements Replica {
     /** Submits this member's share of the open round once, as soon as a leader is there to take it. */
     private void submit(RaftNode raft) {
         boolean due = round > submitted && !shares.contains(process.name());
-        boolean able = raft.hearsLeader() && !raft.catchingUp();
+        boolean able = raft.hearsLeader() && !raft.catchingUp() && universe.publishers.forwarding();
         if (due && able && !universe.faults.isOn(Fault.STALL_ROUNDS, process.name())) {
             raft.propose(new Command.Partial(round, process.name()));
             submitted = round;
@@ -91,7 +91,11 @@ final class Rounds implements Replica {
             openedAt = universe.timeline.now();
             if (live) {
                 tell(Kind.ROUND_OPENED, Map.of("round", round, "participants", participants()));
-                submit(process.group(GroupKind.COMMITTEE).raft());
+                RaftNode raft = process.group(GroupKind.COMMITTEE).raft();
+                if (raft.leads()) {
+                    universe.publishers.roundOpened(process.name(), round, participants());
+                }
+                submit(raft);
             }
         } else if (command instanceof Command.Partial partial && partial.round() == round) {
             boolean last = shares.add(partial.member()) && complete();

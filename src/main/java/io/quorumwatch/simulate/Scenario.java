@@ -40,52 +40,52 @@ public record Scenario(String name, String description, Duration length, List<St
 
     /** All scenarios, calmest first. */
     public static final List<Scenario> ALL = List.of(
-            scenario("healthy", "nothing happens: a watcher keeps quiet", 120),
+            scenario("healthy", "No faults and no alerts", 120),
             scenario(
                     "follower-kill",
-                    "a follower dies and comes back: one member down, rounds stand still meanwhile",
+                    "A follower is killed; rounds stall until it is restarted",
                     120,
                     at(30, Fault.KILL, "follower-1"),
                     heal(75)),
             scenario(
                     "leader-kill",
-                    "the leader dies and comes back: a new leader within seconds, rounds stand still meanwhile",
+                    "The leader is killed and replaced; rounds stall until it is restarted",
                     120,
                     at(30, Fault.KILL, "leader"),
                     heal(75)),
             scenario(
                     "leader-pause",
-                    "the leader freezes for 15 s and wakes as an old leader",
+                    "The leader freezes for 15 s and resumes as a stale leader",
                     120,
                     at(30, Fault.PAUSE, "leader"),
                     heal(45)),
             scenario(
                     "partition",
-                    "the leader's side and the others part: two leaders, two histories",
+                    "A network partition leaves two leaders with diverging logs",
                     150,
                     at(30, Fault.PARTITION, "minority"),
                     heal(95)),
             scenario(
                     "link-cut",
-                    "two followers lose each other: two bonds are missing and nothing else happens",
+                    "Two followers lose their bond; rounds continue",
                     140,
                     at(30, Fault.CUT, "follower-1", "follower-2"),
                     heal(100)),
             scenario(
                     "leader-cut",
-                    "the leader and a follower lose each other: leadership moves, and the old leader may not notice",
+                    "The leader loses its bond to a follower, which may become a second leader",
                     160,
                     at(30, Fault.CUT, "leader", "follower-1"),
                     heal(110)),
             scenario(
                     "ticket-expires",
-                    "a follower's ticket expires: it is expelled and goes on alone",
+                    "A follower's ticket expires and its peers reject it",
                     150,
                     at(30, Fault.EXPIRE_TICKET, "follower-1"),
                     heal(120)),
             scenario(
                     "rolling-restart",
-                    "every member is restarted, one after the other",
+                    "The servers are restarted one at a time",
                     330,
                     at(30, Fault.RESTART, "member-1"),
                     at(60, Fault.RESTART, "member-2"),
@@ -98,33 +98,45 @@ public record Scenario(String name, String description, Duration length, List<St
                     at(270, Fault.RESTART, "member-9")),
             scenario(
                     "majority-kill",
-                    "most members die at once: the survivors go on with a smaller committee",
+                    "A majority of the servers is killed",
                     160,
                     at(30, Fault.KILL, "majority"),
                     heal(90)),
             scenario(
                     "split-at-start",
-                    "two members never bond, but their gauges say they did: two leaders from the first election on",
+                    "Two servers report a bond that never formed; the first election produces two leaders",
                     120,
                     at(0, Fault.HALF_BOND, "member-1", "member-2"),
                     heal(70)),
             scenario(
                     "round-stall",
-                    "a member withholds its shares: commits go on, rounds do not",
+                    "A server submits no partials; commits continue but rounds stall",
                     120,
                     at(30, Fault.STALL_ROUNDS, "follower-1"),
                     heal(80)),
             scenario(
                     "slow-member",
-                    "a member answers late and in drops; the committee is well",
+                    "A server's metrics endpoint times out; the committee is healthy",
                     100,
                     at(30, Fault.SLOW, "follower-1"),
                     heal(60)),
             scenario(
                     "no-participants",
-                    "rounds are finalized with nobody in them, which only logs show",
+                    "Rounds finalize with 0 participants",
                     120,
                     at(30, Fault.NO_PARTICIPANTS),
+                    heal(80)),
+            scenario(
+                    "aggregator-kill",
+                    "The aggregator is killed; rounds stall until it is restarted",
+                    120,
+                    at(30, Fault.KILL_AGGREGATOR),
+                    heal(80)),
+            scenario(
+                    "aggregator-silent",
+                    "The aggregator runs but forwards no aggregates",
+                    120,
+                    at(30, Fault.MUTE_AGGREGATOR),
                     heal(80)));
 
     private static Scenario scenario(String name, String description, long seconds, Step... steps) {

@@ -33,6 +33,7 @@ public final class SimulatedCommittee {
         this.injector = new FaultInjector(universe);
         this.targets = new Targets(universe);
         options.names().forEach(injector::start);
+        universe.publishers.startAggregator();
     }
 
     public CommitteeOptions options() {
@@ -64,8 +65,11 @@ public final class SimulatedCommittee {
      * @throws UnknownMemberException when there is no such member
      */
     public PageAnswer page(String member, Instant at) {
-        known(member);
         advanceTo(at);
+        if (isPublisher(member)) {
+            return universe.publishers.scrape(member);
+        }
+        known(member);
         MemberProcess process = universe.process(member);
         if (process == null) {
             return new PageAnswer(null, ScrapeFailure.REFUSED, PageAnswer.PROMPT);
@@ -77,6 +81,17 @@ public final class SimulatedCommittee {
         boolean slow = universe.faults.isOn(Fault.SLOW, member);
         return new PageAnswer(
                 MemberPage.of(process, universe.options, order), null, slow ? PageAnswer.SLOW : PageAnswer.PROMPT);
+    }
+
+    /** Whether the process of a server, the aggregator or a client is running. */
+    public boolean running(String node) {
+        return isPublisher(node)
+                ? universe.publishers.running(node)
+                : truth(node).running();
+    }
+
+    private boolean isPublisher(String node) {
+        return !members().contains(node) && options().roles().containsKey(node);
     }
 
     /** What is true of the member now. */
@@ -119,8 +134,8 @@ public final class SimulatedCommittee {
     public List<String> targets(Fault fault, List<String> given) {
         List<String> members = targets.resolve(fault, given);
         if (!injector.fits(fault, members)) {
-            throw new IllegalArgumentException(fault.word() + " needs " + needs(fault) + ", not "
-                    + (members.isEmpty() ? "nobody" : String.join(", ", members)));
+            throw new IllegalArgumentException(fault.word() + " needs " + needs(fault) + ", got "
+                    + (members.isEmpty() ? "none" : String.join(", ", members)));
         }
         return members;
     }

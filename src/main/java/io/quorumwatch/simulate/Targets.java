@@ -53,7 +53,7 @@ final class Targets {
             case CUT -> List.of("follower-1", "follower-2");
             case HALF_BOND -> List.of("leader", "follower-1");
             case PARTITION -> List.of("minority");
-            case NO_PARTICIPANTS -> List.of();
+            case NO_PARTICIPANTS, KILL_AGGREGATOR, MUTE_AGGREGATOR -> List.of();
         };
     }
 

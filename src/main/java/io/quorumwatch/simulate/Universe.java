@@ -23,6 +23,7 @@ final class Universe {
     final Timeline timeline = new Timeline();
     final FaultLedger faults = new FaultLedger();
     final Bonding bonding = new Bonding(this);
+    final Publishers publishers = new Publishers(this);
     private final Instant start;
     private final CommitteeObserver observer;
     private final Random random;

@@ -8,6 +8,6 @@ public final class UnknownMemberException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
     UnknownMemberException(String name, List<String> members) {
-        super("there is no member " + name + "; there are " + String.join(", ", members));
+        super("unknown server " + name + "; expected one of: " + String.join(", ", members));
     }
 }

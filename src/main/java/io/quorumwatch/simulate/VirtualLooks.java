@@ -51,6 +51,9 @@ public final class VirtualLooks {
         for (String member : committee.members()) {
             due.add(new Due(tick.plusMillis(jitter.nextInt(MOST_JITTER_MILLIS)), member));
         }
+        committee.options().roles().keySet().stream()
+                .filter(node -> !committee.members().contains(node))
+                .forEach(node -> due.add(new Due(tick.plusMillis(MOST_JITTER_MILLIS), node)));
         due.sort(Comparator.comparing(Due::at));
         List<VirtualLook> looks = due.stream()
                 .map(each -> new VirtualLook(

@@ -23,6 +23,7 @@ class SmokeIT {
                     demo.http().get("/metrics").metrics().series("quorumwatch_member_up", Map.of()).stream()
                             .filter(series -> series.value() == 1)
                             .map(series -> series.labels().getOrDefault("member", ""))
+                            .filter(member -> member.startsWith("server-"))
                             .toList();
             assertThat(members).hasSizeGreaterThanOrEqualTo(3);
             assertThat(demo.http().get("/api/v1/demo/faults").body()).contains("kill");

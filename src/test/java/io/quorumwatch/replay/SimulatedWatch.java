@@ -67,7 +67,7 @@ final class SimulatedWatch extends VirtualWatch {
 
     private void follow() {
         if (readsLogs) {
-            committee.members().forEach(this::follow);
+            committee.options().roles().keySet().forEach(this::follow);
         }
     }
 
@@ -81,9 +81,11 @@ final class SimulatedWatch extends VirtualWatch {
         StringBuilder yaml = new StringBuilder(
                 "clusters:\n  - name: " + options.instance()
                         + "\n    profile: zipnet\n    parameters: {round-period: 3s, round-deadline: 15s, expected-clients: 2}\n    members:\n");
-        for (String name : options.names()) {
+        for (String name : options.roles().keySet()) {
             yaml.append("      - {name: ")
                     .append(name)
+                    .append(", role: ")
+                    .append(options.roles().get(name))
                     .append(", metrics: \"http://127.0.0.1/")
                     .append(name)
                     .append(readsLogs ? "\", logs: {file: " + name + ".log}}\n" : "\"}\n");

@@ -175,7 +175,7 @@ class HealthyCommitteeTest extends CommitteeTest {
         SimulatedCommittee committee = starting(3, 1);
         assertThatThrownBy(() -> committee.page("server-4", START))
                 .isInstanceOf(UnknownMemberException.class)
-                .hasMessage("there is no member server-4; there are server-1, server-2, server-3");
+                .hasMessage("unknown server server-4; expected one of: server-1, server-2, server-3");
         assertThatThrownBy(() -> committee.inject(Fault.KILL, "nobody")).isInstanceOf(UnknownMemberException.class);
         assertThatThrownBy(() -> committee.inject(Fault.PARTITION, "server-1", "server-2", "server-3"))
                 .isInstanceOf(IllegalArgumentException.class)

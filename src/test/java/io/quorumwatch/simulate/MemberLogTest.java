@@ -57,6 +57,10 @@ class MemberLogTest {
             Map.entry(Kind.RIVAL_LEADER, EventKind.RIVAL_LEADER),
             Map.entry(Kind.SYNC_STARTED, EventKind.CATCH_UP_STARTED),
             Map.entry(Kind.SYNC_COMPLETED, EventKind.CATCH_UP_FINISHED),
+            Map.entry(Kind.AGGREGATE_SUBMITTED, EventKind.AGGREGATE_SUBMITTED),
+            Map.entry(Kind.AGGREGATE_FORWARDED, EventKind.AGGREGATE_FORWARDED),
+            Map.entry(Kind.CLIENT_REGISTERED, EventKind.CLIENT_REGISTERED),
+            Map.entry(Kind.ENVELOPE_SEALED, EventKind.ENVELOPE_SEALED),
             Map.entry(Kind.ROUND_OPENED, EventKind.ROUND_OPENED),
             Map.entry(Kind.PARTIAL_SUBMITTED, EventKind.PARTIAL_SUBMITTED),
             Map.entry(Kind.ROUND_FINALIZED, EventKind.ROUND_FINALIZED));
@@ -89,8 +93,8 @@ class MemberLogTest {
     }
 
     private static ClusterConfig cluster() {
-        List<MemberConfig> members = Stream.of("server-1", "server-2", "server-3")
-                .map(name -> new MemberConfig(name, "committee", null, MemberConfig.Access.PLAIN, null))
+        List<MemberConfig> members = CommitteeOptions.defaults().roles().entrySet().stream()
+                .map(node -> new MemberConfig(node.getKey(), node.getValue(), null, MemberConfig.Access.PLAIN, null))
                 .toList();
         return new ClusterConfig(
                 "acme.mainnet",
@@ -155,6 +159,8 @@ class MemberLogTest {
             written.add(shape(log.line(event)));
         }
         written.removeAll(real);
+        // The recordings have no aggregator or clients.
+        written.removeIf(shape -> shape.matches(".*(roles::aggregator|roles::client|SubmitAggregate).*"));
         // Never recorded: a candidate that gave way to a leader of its own term.
         written.removeIf(shape -> shape.contains("stepping down and following"));
         assertThat(written).isEmpty();

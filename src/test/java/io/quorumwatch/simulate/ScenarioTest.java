@@ -46,7 +46,7 @@ class ScenarioTest extends CommitteeTest {
         SimulatedCommittee committee = starting(3, 1);
         List<VirtualLook> looks = new ArrayList<>();
         new VirtualLooks(committee).lookFor(Duration.ofSeconds(10), looks::add);
-        assertThat(looks).hasSize(30).isSortedAccordingTo(Comparator.comparing(VirtualLook::at));
+        assertThat(looks).hasSize(60).isSortedAccordingTo(Comparator.comparing(VirtualLook::at));
         assertThat(looks.subList(0, 3))
                 .extracting(VirtualLook::member)
                 .containsExactlyInAnyOrder("server-1", "server-2", "server-3");

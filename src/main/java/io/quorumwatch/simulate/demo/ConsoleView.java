@@ -33,9 +33,8 @@ final class ConsoleView {
                     each.fault().word(),
                     each.fault().description()));
         }
-        return text.append(String.format(
-                        Locale.ROOT, "  1-%d  choose the member that the next fault is done to%n", members.size()))
-                .append("  h  heal everything    ?  show the keys    q  quit\n")
+        return text.append(String.format(Locale.ROOT, "  1-%d  Select the server for the next fault%n", members.size()))
+                .append("  h  Heal all faults    ?  Show keys    q  Quit\n")
                 .toString();
     }
 
@@ -75,8 +74,8 @@ final class ConsoleView {
                 .map(MemberTruth::member)
                 .toList();
         return leaders.isEmpty()
-                ? "nobody leads"
-                : String.join(" and ", leaders) + (leaders.size() == 1 ? " leads" : " lead");
+                ? "no leader"
+                : (leaders.size() == 1 ? "leader " : "leaders ") + String.join(", ", leaders);
     }
 
     private static String reasons(HealthReport health) {

@@ -163,7 +163,7 @@ public final class DemoConsole {
                 press(key);
             }
         } catch (IOException gone) {
-            say("no more keys: " + gone.getMessage());
+            say("cannot read the keyboard: " + gone.getMessage());
         }
     }
 
@@ -176,7 +176,7 @@ public final class DemoConsole {
             chosen = null;
             members.heal()
                     .onSuccess(unused -> say("healed"))
-                    .onFailure(cause -> say("not healed: " + cause.getMessage()));
+                    .onFailure(cause -> say("cannot heal: " + cause.getMessage()));
         } else if (key == DemoKey.QUIT) {
             quit.run();
         } else if (key == DemoKey.HELP) {
@@ -184,7 +184,7 @@ public final class DemoConsole {
         } else if (key >= '1' && key < '1' + members.members().size()) {
             String member = members.members().get(key - '1');
             chosen = member;
-            say("the next fault is done to " + member);
+            say("the next fault targets " + member);
         }
     }
 
@@ -193,8 +193,8 @@ public final class DemoConsole {
         chosen = null;
         boolean given = member != null && fault.needs() != Fault.Needs.NOTHING;
         members.inject(fault, given ? new String[] {member} : new String[0])
-                .onSuccess(done -> say((fault.word() + " " + String.join(", ", done)).strip()
-                        + ": a watcher should say: " + fault.expectation()))
-                .onFailure(cause -> say(fault.word() + " not done: " + cause.getMessage()));
+                .onSuccess(done ->
+                        say((fault.word() + " " + String.join(", ", done)).strip() + ": expect " + fault.expectation()))
+                .onFailure(cause -> say(fault.word() + " failed: " + cause.getMessage()));
     }
 }

@@ -14,7 +14,9 @@ enum DemoKey {
     SLOW('w', Fault.SLOW),
     ROUNDS('o', Fault.STALL_ROUNDS),
     NOBODY('n', Fault.NO_PARTICIPANTS),
-    HALF_BOND('b', Fault.HALF_BOND);
+    HALF_BOND('b', Fault.HALF_BOND),
+    KILL_AGGREGATOR('a', Fault.KILL_AGGREGATOR),
+    MUTE_AGGREGATOR('m', Fault.MUTE_AGGREGATOR);
 
     static final char HEAL = 'h';
     static final char QUIT = 'q';

@@ -108,7 +108,7 @@ public final class DemoRoutes {
         if (fault.isEmpty()) {
             String known = String.join(
                     ", ", Arrays.stream(Fault.values()).map(Fault::word).toList());
-            refuse(context, 404, "there is no fault " + word, "use one of " + known);
+            refuse(context, 404, "unknown fault " + word, "use one of " + known);
             return;
         }
         String[] targets = Stream.concat(context.queryParam("member").stream(), context.queryParam("peer").stream())
@@ -138,7 +138,7 @@ public final class DemoRoutes {
         if (cause instanceof UnknownMemberException) {
             refuse(context, 404, error, "use ?member= with one of " + names);
         } else if (cause instanceof IllegalArgumentException) {
-            refuse(context, 400, error, "leave the members out for the usual target, or name some of " + names);
+            refuse(context, 400, error, "omit ?member= to use the default target, or choose from " + names);
         } else if (cause instanceof IllegalStateException) {
             refuse(context, 409, error, "heal with DELETE " + PATH);
         } else {

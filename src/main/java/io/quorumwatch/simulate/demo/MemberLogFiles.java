@@ -62,7 +62,7 @@ public final class MemberLogFiles implements CommitteeObserver, AutoCloseable {
      */
     public static MemberLogFiles create(CommitteeOptions options) throws IOException {
         MemberLogFiles files = new MemberLogFiles(Files.createTempDirectory("quorumwatch-demo-"), options);
-        for (String member : options.names()) {
+        for (String member : options.roles().keySet()) {
             Path begun = Files.createFile(files.of(member));
             assert begun.isAbsolute();
         }
@@ -130,7 +130,7 @@ public final class MemberLogFiles implements CommitteeObserver, AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (IOException stays) {
-            throw new UncheckedIOException("the logs of the demonstration stay in " + directory, stays);
+            throw new UncheckedIOException("cannot delete the demo logs in " + directory, stays);
         }
     }
 }

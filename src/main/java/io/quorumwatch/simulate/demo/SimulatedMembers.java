@@ -52,7 +52,7 @@ public final class SimulatedMembers {
         this.time = new PollLoop(Timers.of(vertx), clock, TICK, tick -> goOn());
         this.began = committee.time();
         this.state = DemoState.of(committee);
-        for (String member : committee.members()) {
+        for (String member : committee.options().roles().keySet()) {
             servers.put(member, new MemberServer(vertx, () -> committee.page(member, virtualTime())));
         }
     }
@@ -168,8 +168,7 @@ public final class SimulatedMembers {
     private Future<Void> follow() {
         state = DemoState.of(committee);
         List<Future<Void>> settled = new ArrayList<>();
-        servers.forEach((member, server) ->
-                settled.add(server.want(committee.truth(member).running() && !stopped)));
+        servers.forEach((member, server) -> settled.add(server.want(committee.running(member) && !stopped)));
         return Future.join(settled).mapEmpty();
     }
 }

@@ -39,7 +39,7 @@ class DemoConsoleTest {
     @Test
     void showsLeaderBondsCommitsRoundsAndHealthInOneLine() {
         assertThat(ConsoleView.line(at(30), READY))
-                .isEqualTo("05:46:30  health ready  server-1 leads  bonds 2 2 2  commit 32 32 32  rounds 8");
+                .isEqualTo("05:46:30  health ready  leader server-1  bonds 2 2 2  commit 32 32 32  rounds 8");
     }
 
     @Test
@@ -48,7 +48,7 @@ class DemoConsoleTest {
         committee.inject(Fault.KILL);
         HealthReport sick = report(HealthStatus.NOT_READY, List.of("acme.mainnet/leader"), "leader-absent");
         assertThat(ConsoleView.line(at(31), sick))
-                .startsWith("05:46:31  health not_ready  nobody leads  bonds - 2 2")
+                .startsWith("05:46:31  health not_ready  no leader  bonds - 2 2")
                 .endsWith("  (acme.mainnet/leader leader-absent)  [kill server-1]");
         assertThat(ConsoleView.substance(before, READY)).isNotEqualTo(ConsoleView.substance(at(31), READY));
     }
@@ -66,7 +66,7 @@ class DemoConsoleTest {
         committee.advanceTo(START.plusSeconds(30));
         committee.inject(Fault.PARTITION);
         assertThat(ConsoleView.line(at(45), READY))
-                .matches("05:46:45  health ready  server-. and server-. lead  bonds 0 1 1 .*");
+                .matches("05:46:45  health ready  leaders server-., server-.  bonds 0 1 1 .*");
     }
 
     @Test

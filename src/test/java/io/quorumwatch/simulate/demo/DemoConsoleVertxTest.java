@@ -75,7 +75,7 @@ class DemoConsoleVertxTest {
         console.print();
         after(5);
         console.print();
-        assertThat(lines()).hasSize(1).first().asString().contains("leads  bonds 2 2 2");
+        assertThat(lines()).hasSize(1).first().asString().contains("leader server-", "bonds 2 2 2");
     }
 
     @Test

@@ -126,7 +126,7 @@ class DemoRoutesVertxTest {
     void aMemberHasNoLinkToItselfThatCouldBeCut() throws TimeoutException {
         Answer cut = ask(HttpMethod.POST, "/cut?member=server-1&peer=server-1");
         assertThat(cut.status()).isEqualTo(400);
-        assertThat(cut.body().getString("error")).isEqualTo("cut needs two members, not server-1");
+        assertThat(cut.body().getString("error")).isEqualTo("cut needs two members, got server-1");
         assertThat(cut.body().getString("remedy")).contains("server-1, server-2, server-3");
         assertThat(members.state().faults()).isEmpty();
     }
