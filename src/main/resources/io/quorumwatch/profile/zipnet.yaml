@@ -13,8 +13,8 @@ parameters:
   # The broadcast vector, B in the documents' traffic formulas.
   broadcast-bytes: {type: number, default: 16384}
 
-# A server is in the committee's group and in one each for Broadcasts, ClientRegistry and ServerRegistry.
-deriver: {name: mosaik, groups-per-instance: 4}
+# A server joins the committee's group and one group per collection: at least Broadcasts, ClientRegistry and ServerRegistry.
+deriver: {name: mosaik, min-groups-per-instance: 4}
 
 group-signals:
   # The documents spell it both ways. The Broadcasts collection has one entry for each round, but counts from the committee's

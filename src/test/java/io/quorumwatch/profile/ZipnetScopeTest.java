@@ -30,6 +30,9 @@ class ZipnetScopeTest {
             "mosaik_groups_bonds_active{group=\"e2\"} 2",
             "mosaik_groups_bonds_active{group=\"e3\"} 2",
             "mosaik_groups_bonds_active{group=\"e4\"} 2",
+            "mosaik_groups_bonds_active{group=\"e5\"} 2",
+            "mosaik_groups_bonds_active{group=\"e6\"} 2",
+            "mosaik_groups_bonds_active{group=\"e7\"} 2",
             own("bonds_active", 2)
         };
 

@@ -48,7 +48,8 @@ final class RegistryPart {
                 continue;
             }
             registered.add(member.name() + "=" + (long) count);
-            if (count != expected) {
+            // Additional clients are harmless; an additional server is not.
+            if (condition == Condition.CLIENTS_MISSING ? count < expected : count != expected) {
                 different.add(member.name());
                 Instant looked = member.page() == null ? now : member.page().answeredAt();
                 since = Instants.earlier(since, looked);

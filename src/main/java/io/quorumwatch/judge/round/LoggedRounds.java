@@ -39,6 +39,7 @@ final class LoggedRounds {
     private final Set<String> tellers = new HashSet<>();
     private final Map<String, Instant> behindUntil = new HashMap<>();
     private final Set<String> toldNewest = new HashSet<>();
+    private final RoundSequences sequences = new RoundSequences();
     private @Nullable Instant begunAt;
     private double newest = Double.NaN;
     private @Nullable Instant lastFinalizedAt;
@@ -65,6 +66,8 @@ final class LoggedRounds {
     /** Takes the event in. Returns whether it says that one more round is final, or that one was of which it was not certain. */
     boolean hear(LogEvent event) {
         boolean began = beginsNewCount(event);
+        boolean delayed = (event.kind() == EventKind.ROUND_FINALIZED || event.kind() == EventKind.NODE_UP)
+                && sequences.isDelayed(event, newest);
         String member = event.member();
         if (event.kind() == EventKind.LOG_LOST) {
             followed.remove(member);
@@ -84,7 +87,7 @@ final class LoggedRounds {
             }
             default -> {}
         }
-        return (event.kind() == EventKind.ROUND_FINALIZED && isNew(event)) || began;
+        return (event.kind() == EventKind.ROUND_FINALIZED && !delayed && isNew(event)) || began;
     }
 
     /** Whether the line with an older number was one by itself, as the next one shows; then it counts. */
@@ -184,6 +187,7 @@ final class LoggedRounds {
         tellers.retainAll(members);
         behindUntil.keySet().retainAll(members);
         toldNewest.retainAll(members);
+        sequences.keepOnly(members);
         upSinceLast.keySet().retainAll(members);
     }
 

@@ -16,6 +16,8 @@ final class RoundPace {
     private final Duration stall;
     private final Deque<Duration> intervals = new ArrayDeque<>();
     private int slowRounds;
+    private int slowRoundsAtLastDelay;
+    private boolean spansRestart;
 
     /**
      * @param limit the interval that is still in time
@@ -28,8 +30,14 @@ final class RoundPace {
         this.stall = stall;
     }
 
+    /** A round needs every server, so the interval that spans a restart says nothing about the pace. */
+    void memberRestarted() {
+        spansRestart = true;
+    }
+
     void finalized(Duration interval) {
-        if (interval.compareTo(stall) >= 0) {
+        if (spansRestart || interval.compareTo(stall) >= 0) {
+            spansRestart = false;
             return;
         }
         intervals.addLast(interval);
@@ -39,6 +47,9 @@ final class RoundPace {
         boolean slow =
                 intervals.size() >= ENOUGH && (percentile().compareTo(limit.plus(misread)) > 0 || isMeanTooLong());
         slowRounds = slow ? slowRounds + 1 : 0;
+        if (!slow || interval.compareTo(limit) > 0) {
+            slowRoundsAtLastDelay = slowRounds;
+        }
     }
 
     /** What is misread of one interval is missing in the next, so that the mean tells where looks are as far apart as slow rounds. */
@@ -57,9 +68,9 @@ final class RoundPace {
         return Duration.ofMillis((long) ((ENOUGH + rounds) * millis));
     }
 
-    /** For how many rounds in a row the percentile has been too long. */
+    /** Consecutive rounds with a high percentile, up to the last delayed one: rounds that are on time never start a warning. */
     int slowRounds() {
-        return slowRounds;
+        return slowRoundsAtLastDelay;
     }
 
     /**

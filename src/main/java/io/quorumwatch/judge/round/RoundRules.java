@@ -81,6 +81,7 @@ public final class RoundRules implements Rules {
         sight = new RoundSight(changed.terms(), rounds);
         committee = committee(changed);
         rounds.keepOnly(members);
+        steps.keepOnly(members);
     }
 
     @Override
@@ -106,6 +107,9 @@ public final class RoundRules implements Rules {
         rounds.looked(reading);
         if (!reading.seen()) {
             return;
+        }
+        if (reading.restarted()) {
+            pace.memberRestarted();
         }
         attendance.shown(reading.signals().get(Signal.PARTICIPANTS));
         if (rounds.read(view, member, reading)) {

@@ -1,81 +1,104 @@
 package io.quorumwatch.judge.round;
 
+import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.judge.Evidence;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the newest round has come: opened, partials, aggregate, finalized. Steps may be missing from the logs, and lines of several
- * members come in any order; a final round needs no earlier step.
+ * Tracks which step the current round is waiting for. Steps may be missing from the logs, and lines of different members arrive in any
+ * order. Whether partials precede the aggregate is learned from the logs, so a server is only reported late when its partial is due.
  */
 final class RoundSteps {
 
-    private double round = Double.NaN;
-    private @Nullable Instant roundAt;
-    private @Nullable Instant openedAt;
-    private @Nullable String openedBy;
-    private boolean aggregated;
-    private boolean everAggregated;
-    private boolean finalized;
-    private final SortedSet<String> partials = new TreeSet<>();
+    private final RoundSequences sequences = new RoundSequences();
+    private Round current = new Round(Double.NaN, Instant.MIN);
+    private Round previous = current;
+    private boolean logsAggregates;
+    private boolean partialsFirst;
+
+    private static final class Round {
+        private final double number;
+        private final Instant firstLoggedAt;
+        private final Set<String> partials = new HashSet<>();
+        private @Nullable LogEvent opening;
+        private boolean aggregated;
+        private boolean finalized;
+
+        private Round(double number, Instant firstLoggedAt) {
+            this.number = number;
+            this.firstLoggedAt = firstLoggedAt;
+        }
+
+        private int completedSteps() {
+            return partials.size() + (aggregated ? 1 : 0);
+        }
+    }
 
     void hear(LogEvent event) {
+        logsAggregates |= event.kind() == EventKind.AGGREGATE_SUBMITTED;
+        if (sequences.isDelayed(event, current.number)) {
+            return;
+        }
         switch (event.kind()) {
             case ROUND_OPENED -> opened(event);
             case PARTIAL_SUBMITTED -> {
                 if (belongs(event)) {
-                    partials.add(event.member());
+                    current.partials.add(event.member());
                 }
             }
             case AGGREGATE_SUBMITTED -> {
-                everAggregated = true;
-                aggregated |= belongs(event);
+                if (belongs(event) && !current.aggregated) {
+                    current.aggregated = true;
+                    // Only lines of the same log have a reliable order.
+                    partialsFirst = current.partials.contains(event.member());
+                }
             }
-            case ROUND_FINALIZED -> finalized |= belongs(event);
+            case ROUND_FINALIZED -> {
+                if (belongs(event)) {
+                    current.finalized = true;
+                }
+            }
             default -> {}
         }
     }
 
-    /** An opening without a number opens the next round. One of an older round that is not older itself begins a new count. */
+    void keepOnly(Set<String> members) {
+        sequences.keepOnly(members);
+    }
+
+    /** A line without a number opens the next round. A lower number with a later timestamp restarts the numbering. */
     private void opened(LogEvent event) {
         double number = event.number("round");
-        boolean older = number < round && roundAt != null && !event.at().isAfter(roundAt);
-        if (older) {
+        if (number < current.number && !event.at().isAfter(current.firstLoggedAt)) {
             return;
         }
-        if (number != round) {
+        if (number != current.number) {
             begin(event);
         }
-        if (openedAt == null || event.at().isBefore(openedAt)) {
-            openedAt = event.at();
-            openedBy = event.member();
+        if (current.opening == null || event.at().isBefore(current.opening.at())) {
+            current.opening = event;
         }
     }
 
     private void begin(LogEvent event) {
-        round = event.number("round");
-        roundAt = event.at();
-        openedAt = null;
-        openedBy = null;
-        partials.clear();
-        aggregated = false;
-        finalized = false;
+        previous = current;
+        current = new Round(event.number("round"), event.at());
     }
 
-    /** A line of a newer round than was opened begins that round: the opening line was lost. */
+    /** Whether the line is about the current round. A line of a newer round starts that round: its opening line was lost. */
     private boolean belongs(LogEvent event) {
         double number = event.number("round");
-        if (Double.isNaN(number) || number == round) {
+        if (Double.isNaN(number) || number == current.number) {
             return true;
         }
-        boolean counted = number < round;
-        if (counted && roundAt != null && !event.at().isAfter(roundAt.plus(LoggedRounds.STRAGGLERS))) {
+        if (number < current.number && !event.at().isAfter(current.firstLoggedAt.plus(LoggedRounds.STRAGGLERS))) {
             return false;
         }
         begin(event);
@@ -83,40 +106,44 @@ final class RoundSteps {
     }
 
     /**
-     * Adds where the newest round hangs and who is late; nothing when the logs tell nothing of steps.
+     * Adds the step that rounds are waiting for and the servers that are late, if the logs show any steps.
      *
-     * @param heard members whose logs tell; only of them can it be said that they are late
-     * @param unheard the committee's other members
+     * @param heard members whose logs are current; only they can be reported late
+     * @param unheard the other committee members
      */
     void describe(Evidence evidence, List<String> heard, List<String> unheard) {
-        boolean nothing = Double.isNaN(round) && openedAt == null && partials.isEmpty();
-        if (nothing || heard.isEmpty()) {
+        LogEvent opening = current.opening;
+        if (heard.isEmpty() || (Double.isNaN(current.number) && opening == null && current.partials.isEmpty())) {
             return;
         }
+        // A retry passes through the early steps again. The abandoned round shows where it will stop.
+        boolean retrying =
+                !current.finalized && !previous.finalized && current.completedSteps() < previous.completedSteps();
+        Round round = retrying ? previous : current;
         List<String> late = new ArrayList<>(heard);
-        late.removeAll(partials);
-        String step = step(late);
-        Evidence said =
-                evidence.number("last_round", round).with("waiting_for", step).with("opened_at", openedAt);
-        if (openedBy != null) {
-            said = said.with(Figures.OPENED_BY, openedBy);
-        }
-        if (step.equals("partials")) {
-            said = said.with("late_members", late);
-        }
-        if (!finalized && !unheard.isEmpty()) {
-            var unused = said.with("unheard_members", unheard);
-        }
+        late.removeAll(round.partials);
+        String step = step(round, late);
+        var unused = evidence.number("last_round", current.number)
+                .with("waiting_for", step)
+                .with("opened_at", opening == null ? null : opening.at())
+                .with(Figures.OPENED_BY, opening == null ? null : opening.member())
+                .with("late_members", step.equals("partials") ? late : null)
+                .with("unheard_members", round.finalized || unheard.isEmpty() ? null : unheard);
     }
 
-    private String step(List<String> late) {
-        if (finalized) {
+    private String step(Round round, List<String> late) {
+        if (round.finalized) {
             return "next round not opened";
         }
-        if (!late.isEmpty()) {
+        if (!late.isEmpty() && (partialsFirst || round.completedSteps() > 0)) {
             return "partials";
         }
-        // Logs that have never told of an aggregate cannot say that one is missing.
-        return aggregated ? "finalization" : everAggregated ? "aggregate" : "aggregate or finalization";
+        if (round.aggregated) {
+            return "finalization";
+        }
+        if (logsAggregates) {
+            return "aggregate";
+        }
+        return late.isEmpty() ? "aggregate or finalization" : "aggregate or partials";
     }
 }

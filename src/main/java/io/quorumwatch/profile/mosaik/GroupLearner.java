@@ -44,7 +44,7 @@ final class GroupLearner {
     private boolean documented;
 
     /**
-     * @param groupsPerInstance groups that one instance joins, its committee included; 0 when that is not known
+     * @param groupsPerInstance the fewest groups that one instance joins, its committee included; 0 when that is not known
      */
     GroupLearner(long groupsPerInstance) {
         this.groupsPerInstance = groupsPerInstance;
@@ -156,7 +156,7 @@ final class GroupLearner {
 
     /** Whether the page cannot hide another committee. */
     private boolean certain(MemberPages pages, String proven, Instant at) {
-        if (pages.labels.size() <= groupsPerInstance) {
+        if (tooFewForTwoInstances(pages.labels.size())) {
             return true;
         }
         boolean rest = collections.containsAll(
@@ -166,6 +166,16 @@ final class GroupLearner {
                 || (groupsPerInstance == 0
                         && proof != null
                         && !at.isBefore(proof.first().plus(ALONE)));
+    }
+
+    /** Whether the groups cannot include the committee of a second instance. */
+    boolean showsOneInstance(SortedMap<String, GroupPage> groups) {
+        return groupsPerInstance > 0
+                && (tooFewForTwoInstances(groups.size()) || candidates(groups).size() == 1);
+    }
+
+    private boolean tooFewForTwoInstances(int groups) {
+        return groups < 2 * groupsPerInstance;
     }
 
     /** The groups of a page that may be the committee's. */

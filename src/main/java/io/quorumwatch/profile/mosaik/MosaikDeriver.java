@@ -60,7 +60,7 @@ public final class MosaikDeriver implements Deriver {
         this.configuredGroup = cluster.parameters().text("group");
         this.poll = cluster.pollEvery();
         this.electionTimeout = cluster.parameters().duration("election-timeout", ELECTION_TIMEOUT);
-        this.groupsPerInstance = profile.settings().getOrDefault("groups-per-instance", 0L);
+        this.groupsPerInstance = profile.settings().getOrDefault("min-groups-per-instance", 0L);
         this.learner = new GroupLearner(groupsPerInstance);
     }
 
@@ -96,7 +96,7 @@ public final class MosaikDeriver implements Deriver {
         boolean inGroup = !scope.isEmpty() || instances.showCommittee(page) || hasCollectionsOnly;
         Signals.Builder signals = new Signals.Builder();
         signals.set(Signal.IN_GROUP, inGroup ? 1 : 0);
-        signals.set(Signal.ROUNDS_FINALIZED, instances.foreign() ? Double.NaN : rounds(page, groups.size()));
+        signals.set(Signal.ROUNDS_FINALIZED, instances.foreign() ? Double.NaN : rounds(page, groups));
         if (inGroup || !groups.isEmpty()) {
             leaders(signals, track(look, groups, scope, activity(page)));
         } else {
@@ -140,9 +140,9 @@ public final class MosaikDeriver implements Deriver {
     }
 
     /** The entries of the only vector, when the page cannot hold another instance's. */
-    private double rounds(PageIndex page, int groups) {
+    private double rounds(PageIndex page, SortedMap<String, GroupPage> groups) {
         List<Sample> vectors = page.samples(ENTRIES);
-        return vectors.size() == 1 && groups <= groupsPerInstance
+        return vectors.size() == 1 && learner.showsOneInstance(groups)
                 ? vectors.get(0).value()
                 : Double.NaN;
     }

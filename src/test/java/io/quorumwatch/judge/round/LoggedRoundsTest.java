@@ -172,4 +172,13 @@ class LoggedRoundsTest {
         assertThat(rounds.told()).isFalse();
         assertThat(rounds.tells("a", BEGIN)).isFalse();
     }
+
+    @Test
+    void aDelayedLogDoesNotHideAStall() {
+        assertThat(hears("a", 0, 20)).isTrue();
+        for (int round = 5; round <= 20; round++) {
+            assertThat(hears("b", 3 * (round - 5), round)).isFalse();
+        }
+        assertThat(rounds.total()).isOne();
+    }
 }

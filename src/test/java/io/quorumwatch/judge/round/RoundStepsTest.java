@@ -62,7 +62,7 @@ class RoundStepsTest {
         hear(3.1, "b", PARTIAL_SUBMITTED, 6);
         hear(3.1, "b", AGGREGATE_SUBMITTED, 6);
         hear(3.1, "b", ROUND_FINALIZED, 6);
-        assertThat(said()).containsEntry("waiting_for", "partials").containsEntry("late_members", List.of("a", "b"));
+        assertThat(said()).containsEntry("waiting_for", "aggregate").doesNotContainKey("late_members");
         hear(3.2, "a", PARTIAL_SUBMITTED, 7);
         hear(3.2, "b", PARTIAL_SUBMITTED, 7);
         assertThat(said()).containsEntry("waiting_for", "aggregate");
@@ -92,5 +92,33 @@ class RoundStepsTest {
         hear(30, "a", ROUND_OPENED, 400);
         hear(60, "a", PARTIAL_SUBMITTED, 2);
         assertThat(said()).containsEntry("last_round", 2L);
+    }
+
+    @Test
+    void noServerIsLateBeforeTheAggregateThatItNeeds() {
+        hear(1, "a", AGGREGATE_SUBMITTED, 6);
+        hear(2, "a", PARTIAL_SUBMITTED, 6);
+        hear(2, "a", ROUND_FINALIZED, 6);
+        hear(3, "a", ROUND_OPENED, 7);
+        assertThat(said()).containsEntry("waiting_for", "aggregate").doesNotContainKey("late_members");
+    }
+
+    @Test
+    void allServersAreLateWherePartialsPrecedeTheAggregate() {
+        hear(1, "a", PARTIAL_SUBMITTED, 6);
+        hear(2, "a", AGGREGATE_SUBMITTED, 6);
+        hear(2, "a", ROUND_FINALIZED, 6);
+        hear(3, "a", ROUND_OPENED, 7);
+        assertThat(said()).containsEntry("late_members", List.of("a", "b"));
+    }
+
+    @Test
+    void aRetryKeepsTheStepOfTheAbandonedRound() {
+        hear(1, "a", AGGREGATE_SUBMITTED, 6);
+        hear(2, "a", PARTIAL_SUBMITTED, 6);
+        hear(15, "a", ROUND_OPENED, 7);
+        assertThat(said()).containsEntry("late_members", List.of("b"));
+        hear(30, "a", ROUND_OPENED, 8);
+        assertThat(said()).containsEntry("waiting_for", "aggregate");
     }
 }

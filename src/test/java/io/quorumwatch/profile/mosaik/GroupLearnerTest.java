@@ -70,7 +70,23 @@ class GroupLearnerTest {
             plain(
                     "a",
                     second,
-                    groups("g1", page(second + 1, false), "g2", SILENT, "g3", SILENT, "g4", SILENT, "g5", SILENT));
+                    groups(
+                            "g1",
+                            page(second + 1, false),
+                            "g2",
+                            SILENT,
+                            "g3",
+                            SILENT,
+                            "g4",
+                            SILENT,
+                            "g5",
+                            SILENT,
+                            "g6",
+                            SILENT,
+                            "g7",
+                            SILENT,
+                            "g8",
+                            SILENT));
         }
 
         assertThat(learner.learned()).isNull();
@@ -255,5 +271,15 @@ class GroupLearnerTest {
             groups.put((String) labelsAndPages[i], (GroupPage) labelsAndPages[i + 1]);
         }
         return groups;
+    }
+
+    @Test
+    void anAdditionalIdleCollectionDoesNotHideTheCommittee() {
+        SortedMap<String, GroupPage> five =
+                groups("g1", page(1, false), "g2", COLLECTION, "g3", COLLECTION, "g4", SILENT, "g5", SILENT);
+        plain("a", 0, five);
+        plain("a", 1, five);
+        assertThat(learner.learned()).isEqualTo("g1");
+        assertThat(learner.showsOneInstance(five)).isTrue();
     }
 }
