@@ -1,8 +1,11 @@
 package io.quorumwatch.catalogue;
 
+import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.MemberConfig;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -17,6 +20,13 @@ public final class ConditionText {
 
     /** A shell variable or a Go template in a suggested command is not a placeholder. */
     private static final Pattern PLACEHOLDER = Pattern.compile("(?<![$%{])\\{((?:term:[A-Z]?)?[a-z][a-z0-9_-]*)}");
+
+    /** Limits that are computed from a cluster's parameters. */
+    private static final Map<String, String> FORMULAS = Map.of(
+            "round-stall-limit",
+            "3 × round-period + round-deadline",
+            "round-slow-limit",
+            "round-period + fold-deadline");
 
     private final WatchPlan plan;
 
@@ -65,7 +75,9 @@ public final class ConditionText {
             if (limit != null) {
                 return limit.words();
             }
-            return name.startsWith(TERM) ? Terminology.DEFAULT.translate(name.substring(TERM.length())) : null;
+            return name.startsWith(TERM)
+                    ? Terminology.DEFAULT.translate(name.substring(TERM.length()))
+                    : FORMULAS.get(name);
         });
     }
 
@@ -92,6 +104,9 @@ public final class ConditionText {
             return catalogue.term(name.substring(TERM.length()));
         }
         return switch (name) {
+            case "round-stall-limit" -> computed(name, plan.terms().roundStallLimit());
+            case "round-slow-limit" ->
+                computed(name, plan.terms().roundPeriod().plus(plan.terms().foldDeadline()));
             case "cluster" -> plan.watched();
             case "member" -> subject != null ? subject : "the " + catalogue.term("member");
             case "host" -> subject != null ? host(subject) : "the " + catalogue.term("member") + "'s host";
@@ -100,6 +115,10 @@ public final class ConditionText {
                         ? format(name, plan.limit(name))
                         : null;
         };
+    }
+
+    private static @Nullable String computed(String name, Duration value) {
+        return value.isZero() ? FORMULAS.get(name) : DurationText.format(value) + " (" + FORMULAS.get(name) + ")";
     }
 
     private String host(String subject) {

@@ -26,61 +26,71 @@ public final class Explanation {
     static String template(Condition condition) {
         return switch (condition) {
             case LEADER_ABSENT ->
-                "A majority of the committee is seen, none of it leads, and nothing else proves a leader: neither "
-                        + "the log nor the rounds go on.";
+                "A majority of the {term:cluster} is reachable, no {term:member} reports being the "
+                        + "{term:leader}, and nothing is being committed.";
             case LEADER_MULTIPLE ->
-                "Two or more members say that they lead. Rivals that can reach one another settle it within one "
-                        + "election time-out.";
+                "Two or more {term:members} report being the {term:leader}. If they could reach each other, "
+                        + "this would resolve within one election timeout.";
             case LEADER_CHURN ->
-                "The leader has changed more than {leader-changes} times in 15 minutes, which is more than a rolling "
-                        + "restart needs.";
+                "The number of {term:leader} changes in the last 15 minutes is above {leader-changes}.";
             case ELECTION_FRUITLESS ->
-                "At least {fruitless-elections} elections were held, and for three election time-outs nobody has led.";
+                "At least {fruitless-elections} elections have started, and there has been no {term:leader} "
+                        + "for three election timeouts.";
             case ELECTOR_ABSENT ->
-                "No member is the Elector. Whoever leads goes on, but if it fails nobody takes over, and no node can join.";
+                "No {term:member} is the Elector. The current {term:leader} keeps serving, but it cannot be "
+                        + "replaced if it fails, and no {term:member} can join.";
             case ELECTOR_MULTIPLE ->
-                "Two or more members say that they are the Elector, and each may choose a leader of its own.";
-            case BOND_MISSING -> "A member that answers has fewer bonds than there are other members that run.";
+                "Two or more {term:members} report being the Elector, and each may choose a different "
+                        + "{term:leader}.";
+            case BOND_MISSING ->
+                "A reachable {term:member} does not have all the {term:links} that it should have to "
+                        + "running {term:members}.";
             case PARTITION ->
-                "The bonds form two or more fragments, or the link between two members that both answer is missing.";
-            case BOND_FLAPPING -> "A member has lost bonds more than {bond-losses} times in 10 minutes.";
+                "The {term:members} are split into disconnected groups, or the {term:link} between two "
+                        + "reachable {term:members} is down.";
+            case BOND_FLAPPING -> "A {term:member} has lost {term:links} more than {bond-losses} times in 10 minutes.";
             case QUORUM_LOST ->
-                "The largest group of members that are connected with one another is smaller than a majority: "
-                        + "nothing can be committed, or where storage stands in for the others, nobody else elected. "
-                        + "Members that answer neither this agent nor any peer that it sees count as lost, and so do those that "
-                        + "answer and do not come back to their group after a restart.";
+                "The largest group of connected voters is smaller than a majority. A {term:member} counts "
+                        + "as lost if neither the agent nor its peers can reach it, or if it does not rejoin after a "
+                        + "restart.";
             case QUORUM_MARGIN ->
-                "The committee works, but one more member that fails takes its majority away. Restart nobody who runs.";
+                "The {term:cluster} has quorum, but cannot tolerate another failure. Do not restart a "
+                        + "running {term:member}.";
             case HISTORY_REWRITTEN ->
-                "A member's committed index fell without a restart, or followers were ahead of their leader in "
-                        + "{raft-readings} readings in a row.";
+                "A {term:member}'s {term:index} decreased without a restart, or {term:followers} were ahead "
+                        + "of their {term:leader} in {raft-readings} consecutive scrapes.";
             case HISTORY_DIVERGING ->
-                "Since two leaders parted, the committed index has moved on both sides. When they find each other "
-                        + "again, what one side has committed is thrown away.";
+                "The {term:index} has advanced under two {term:leaders} since they were separated. When "
+                        + "they reconnect, the entries of one side are discarded.";
             case HISTORY_LOST ->
-                "After a restart the leader and a majority have committed less than they had before: they were started "
-                        + "over empty directories, or restored from a snapshot. It is said until the old index is reached, "
-                        + "for 15 minutes at most; its end does not mean that the data are back.";
+                "After a restart, the {term:leader} and a majority have a lower {term:index} than before. "
+                        + "They were started with empty data directories or restored from a snapshot. The condition "
+                        + "resolves when the old index is reached, or after 15 minutes; that does not mean that the "
+                        + "data is back.";
             case MEMBER_LAGGING ->
-                "A member was more than {raft-lag-entries} entries behind its leader in {raft-readings} readings in "
-                        + "a row, corrected for the time between the looks. It pages when the distance grows.";
+                "A {term:member} was more than {raft-lag-entries} entries behind the {term:leader} in "
+                        + "{raft-readings} consecutive scrapes, after correcting for the time between scrapes. It "
+                        + "pages only if the lag is growing.";
             case CATCH_UP_STUCK ->
-                "A member is more than {raft-lag-entries} entries behind, and its log does not move.";
-            case COMMIT_FROZEN -> "There is a leader and there is work, but no member's committed index moves.";
-            case PROPOSALS_FAILING -> "More than {proposals-failed-per-second} proposals fail in a second.";
+                "A {term:member} is more than {raft-lag-entries} entries behind, and its {term:index} is "
+                        + "not advancing.";
+            case COMMIT_FROZEN ->
+                "There is a {term:leader} and pending work, but the {term:index} is not advancing on any "
+                        + "{term:member}.";
+            case PROPOSALS_FAILING -> "More than {proposals-failed-per-second} proposals per second are failing.";
             case FSYNC_SLOW ->
-                "One in a hundred syncs of the write-ahead log takes longer than {fsync-seconds} s. Elections follow "
-                        + "when heartbeats wait for the disk.";
+                "The 99th percentile of write-ahead log fsync latency is above {fsync-seconds} s. A slow "
+                        + "disk delays heartbeats and can cause elections.";
             case BACKEND_COMMIT_SLOW ->
-                "One in a hundred commits of the backend takes longer than {backend-commit-seconds} s.";
+                "The 99th percentile of backend commit latency is above {backend-commit-seconds} s.";
             case PEER_ROUND_TRIP_SLOW ->
-                "One in a hundred round trips between two members takes longer than {peer-round-trip-seconds} s.";
+                "The 99th percentile of the round-trip time to a peer is above {peer-round-trip-seconds} s.";
             case DATABASE_QUOTA_LOW ->
-                "The database fills more than {database-share} of its quota. At the quota it refuses writes, until "
-                        + "somebody makes room.";
+                "The database uses more than {database-share} of its quota. Writes are rejected once it "
+                        + "reaches the quota.";
             case DATABASE_FULL ->
-                "The database was at its quota in {raft-readings} readings in a row. It refuses writes until there "
-                        + "is room and the alarm is disarmed; the first write that succeeds shows that.";
+                "A space alarm is armed, or the database was at its quota in {raft-readings} consecutive "
+                        + "scrapes. Writes fail until space is freed and the alarm is disarmed.";
             case CORRUPTION_ALARM ->
                 "A consistency check found different data on one member. Writes fail until the alarm is disarmed.";
             case REVISION_DIVERGED ->
@@ -95,111 +105,120 @@ public final class Explanation {
                 "A member's TLS certificate expires in less than {certificate-warning-hours} hours. It pages "
                         + "below {certificate-page-hours} hours. After expiry, new connections fail.";
             case QUORUM_WRITES_LOST ->
-                "Too few followers confirm what the leader writes, so that every write waits for object storage.";
+                "Too few {term:followers} acknowledge the {term:leader}'s writes, so every write waits for "
+                        + "object storage and is slower.";
             case OBJECT_STORAGE_BEHIND ->
-                "A committed entry has waited for object storage for more than {storage-delay-seconds} s. Until it is "
-                        + "there, only the members have it; when their buffer is full, the leader stops.";
-            case ROUND_STALL -> "No round was finalized for 3 × round-period + round-deadline.";
+                "A committed write has waited more than {storage-delay-seconds} s to be uploaded. Until "
+                        + "then it exists only on the {term:members}, and the {term:leader} stops accepting writes "
+                        + "when its buffer is full.";
+            case ROUND_STALL -> "No round was finalized for {round-stall-limit}.";
             case ROUND_SLOW ->
-                "For {slow-rounds} rounds in a row, the 95th percentile of the time between rounds was longer than "
-                        + "round-period + fold-deadline.";
+                "For {slow-rounds} consecutive rounds, the 95th percentile of the time between rounds was "
+                        + "above {round-slow-limit}.";
             case PARTICIPANTS_ZERO ->
-                "{empty-rounds} rounds in a row were finalized with nobody in them, although clients are expected.";
+                "{empty-rounds} consecutive rounds were finalized without participants, although clients "
+                        + "are expected.";
             case CLIENTS_MISSING ->
-                "The client registry of a member holds another number of clients than expected-clients says.";
+                "The size of a {term:member}'s client registry differs from the expected-clients parameter.";
             case SERVER_REGISTRY_INCOMPLETE ->
-                "The server registry of a member holds another number of servers than the committee has. Where it holds "
-                        + "more, a server is missing from the configuration, or a stranger has registered.";
+                "A {term:member} reports more or fewer registered servers than the {term:cluster} has. If "
+                        + "there are more, a server is missing from the agent's configuration or an unexpected server "
+                        + "has registered.";
             case CATALOG_SHIFT ->
-                "The gossip catalogue is more than {catalog-tolerance} peers away from its usual size. It holds the "
-                        + "peers of every service in the universe, so its size as such says nothing.";
+                "The discovery catalog differs from its usual size by more than {catalog-tolerance} peers. "
+                        + "It lists the peers of every service in the universe, so only the change is meaningful.";
             case DISCOVERY_SLOW ->
-                "A member has found no peer 2 minutes after its start, or its log says that it could not bootstrap "
-                        + "the routing table.";
+                "A {term:member} has found no peer 2 minutes after starting, or has logged that it could "
+                        + "not bootstrap the routing table.";
             case ATTESTATION_EXPIRING ->
-                "A member's ticket expires in less than {attestation-info-hours} hours. It pages below "
-                        + "{attestation-page-hours} hours, says that it is urgent below {attestation-urgent-hours}, and is "
-                        + "critical below {attestation-critical-minutes} minutes.";
+                "A {term:member}'s ticket expires in less than {attestation-info-hours} hours. It pages "
+                        + "below {attestation-page-hours} hours, is marked urgent below {attestation-urgent-hours} "
+                        + "hours, and is critical below {attestation-critical-minutes} minutes.";
             case ATTESTATION_REFUSED ->
-                "A member's peers have refused it at least {refusal-bursts} times since it last had all its bonds.";
-            case MEMBER_DOWN -> "{failed-scrapes} looks at a member in a row have failed.";
+                "Peers have rejected a {term:member} at least {refusal-bursts} times since it last had all "
+                        + "its {term:links}.";
+            case MEMBER_DOWN -> "{failed-scrapes} consecutive scrapes of a {term:member} have failed.";
             case MEMBER_BOOTING ->
-                "A member answers, but without its group: it waits for its relay or its peers, or is not meant to be here.";
-            case MEMBER_HUNG -> "A member answers and has bonds, but no counter of its group moves.";
+                "A {term:member} responds to scrapes but has not joined. It is still starting, cannot reach "
+                        + "its peers, or belongs to another {term:cluster}.";
+            case MEMBER_HUNG ->
+                "A {term:member} responds and reports {term:links}, but none of its replication counters is "
+                        + "advancing.";
             case MEMBER_DEGRADED ->
-                "A member says that it does not work as it should. One that has said so of itself stays so until it is "
-                        + "started anew, and still counts when a majority is needed.";
+                "A {term:member} reports a degraded state. It still counts towards the size of a majority.";
             case COMPONENT_AFFECTED ->
-                "A component of a member says that it is affected: it goes on, and so does the member. What is merely on its way "
-                        + "to the head of the chain is left out.";
+                "A component in a {term:member}'s health check has the status affected. Components that are "
+                        + "only catching up with the chain are ignored.";
             case MEMBER_UNREADY ->
-                "A member's own health check fails: a component of it is not ready, has panicked or has shut down. What it "
-                        + "says of which stands with the incident.";
+                "A {term:member} responds, but reports that it cannot serve requests. The incident quotes "
+                        + "its response.";
             case DATA_DIVERGED ->
-                "A member has found batches that do not match its own, or a reorganisation that it does not get over. It goes on "
-                        + "answering, and calls itself healthy; do not rely on what it answers.";
+                "A {term:member} has found batches that do not match its own, or a reorg that it cannot "
+                        + "recover from. It may still report itself healthy; do not rely on its responses.";
             case SYNC_BEHIND ->
-                "A member lacks more than {sync-gap-blocks} blocks to the head of its chain. It answers all the same, with "
-                        + "what was true before.";
+                "A {term:member} is more than {sync-gap-blocks} blocks behind the chain head and serves "
+                        + "stale data.";
             case LEAD_CHANGE_STUCK ->
-                "A member takes the lead over or hands it on, and does not get done. Nobody writes meanwhile.";
+                "A {term:member} has not finished starting or draining as the {term:leader}. It accepts no "
+                        + "writes in the meantime.";
             case CRASH_LOOP ->
-                "A member has started {crash-loop-starts-warning} times in 10 minutes. It pages from "
-                        + "{crash-loop-starts-page} starts in 30 minutes on.";
+                "A {term:member} has started at least {crash-loop-starts-warning} times in 10 minutes. It "
+                        + "pages at {crash-loop-starts-page} starts in 30 minutes.";
             case RESOURCES_OUTSIDE_BASELINE ->
-                "A member uses more of a core than its role should ({committee-cpu-share} for a committee server, "
-                        + "{client-cpu-share} for a client), or its memory is outside of what is usual: "
-                        + "{committee-memory-least-mb} to {committee-memory-most-mb} MB for a committee server, "
-                        + "{aggregator-memory-least-mb} to {aggregator-memory-most-mb} MB for an aggregator, "
-                        + "{client-memory-least-mb} to {client-memory-most-mb} MB for a client.";
+                "CPU usage is above {committee-cpu-share} cores (committee server) or {client-cpu-share} "
+                        + "cores (client), or resident memory is outside {committee-memory-least-mb} to "
+                        + "{committee-memory-most-mb} MB (committee server), {aggregator-memory-least-mb} to "
+                        + "{aggregator-memory-most-mb} MB (aggregator) or {client-memory-least-mb} to "
+                        + "{client-memory-most-mb} MB (client).";
             case TRAFFIC_OUTSIDE_BASELINE ->
-                "A member moves more than {traffic-factor} times the bytes per round that the formula of its role "
-                        + "allows, with {traffic-heartbeat-bytes} bytes a second for each peer on top. Compare broadcast-bytes "
-                        + "and expected-clients with what really runs.";
+                "A {term:member} transfers more than {traffic-factor} times the expected bytes per round, "
+                        + "after allowing {traffic-heartbeat-bytes} bytes per second and peer for heartbeats. Check "
+                        + "that broadcast-bytes and expected-clients match the deployment.";
             case MESSAGE_INVALID ->
-                "A block executes a message that refers to a log which is not there, is another one, or is too old. The block is "
-                        + "invalid, and so are all above it until it has been replaced by one without the message. Messages to "
-                        + "and from that chain should be stopped until then. The incident names the message.";
+                "A block executes a message whose initiating log is missing, different or expired. That "
+                        + "block and all later ones are invalid until it is replaced. The incident identifies the "
+                        + "message.";
             case CROSS_SAFETY_VIOLATED ->
-                "The chain's own rules should have replaced the block before it became safe, and have not. What depends on it, "
-                        + "such as withdrawals, may be paid out wrongly.";
+                "The protocol should have replaced the block before it became safe. Anything that depends "
+                        + "on it, such as a withdrawal, may be paid out incorrectly.";
             case MESSAGE_UNDECLARED ->
-                "Every transaction has to declare the messages that it executes, which nodes rely on to check them beforehand. "
-                        + "The inbox should have refused this one.";
+                "A transaction must declare the messages that it executes so that nodes can check them "
+                        + "first. The inbox contract should have rejected this one.";
             case MESSAGE_UNVERIFIED ->
-                "For more than {message-undecided-seconds} seconds it has not been known whether a message is valid: the node of the "
-                        + "chain that it refers to is behind, does not answer, or does not hold that block any more.";
+                "A message has been unverified for more than {message-undecided-seconds} s. The source "
+                        + "chain's node is behind, unreachable, or no longer has the block.";
             case MESSAGES_UNREAD ->
-                "The messages of blocks that are older than {messages-unread-seconds} seconds are not known. That is so while the "
-                        + "chain's node is gone, and for a while after the agent was away for long; else the node is too slow, or "
-                        + "refuses to answer.";
+                "Blocks older than {messages-unread-seconds} s have not been scanned for messages. The "
+                        + "chain's node is unreachable, slow or rejecting requests, or the agent is catching up.";
             case FINALITY_VIOLATED ->
-                "A block that the node called final has another hash now. Either the node was begun anew with other data, or the "
-                        + "chain's rules have failed.";
+                "A block that the node reported as finalized now has a different hash. Either the node was "
+                        + "restarted with different data, or finality has failed.";
             case CHAIN_STALLED ->
-                "The newest block that the node shows is more than {head-age-seconds} seconds old: the chain makes no blocks, or the "
-                        + "node does not hear of them.";
+                "The node's latest block is more than {head-age-seconds} s old. The chain has stopped, or "
+                        + "the node is not receiving blocks.";
             case UNIVERSE_INCIDENT ->
-                "Two or more clusters of one universe were hit within 60 seconds. Look at what they share first "
-                        + "(relays, discovery, network); their own pages are held back meanwhile.";
+                "Two or more {term:clusters} in one universe were affected within 60 seconds. Check shared "
+                        + "infrastructure first: relays, discovery and the network. Their own pages are inhibited in "
+                        + "the meantime.";
             case ESCALATION ->
-                "In the last 30 minutes a log told of a commit that no known line explains, of a record with a wrong "
-                        + "number of servers, of two clients with one id, or of a wrong universe. Keep the logs, and hand them "
-                        + "on.";
+                "In the last 30 minutes, a log showed an unexplained commit or revert, a record with the "
+                        + "wrong number of servers, a duplicate client ID or a wrong universe. Preserve the logs and "
+                        + "escalate.";
             case WATCHER_BLIND ->
-                "More than {blind-share} of the members, or a majority of the committee, do not answer this agent, and "
-                        + "their peers have not lost them: it may be the agent that is cut off.";
+                "Scrapes fail for more than {blind-share} of the {term:members}, or for a majority of the "
+                        + "voters, and no peer confirms that they are down. The agent's own network may be at fault.";
             case WATCHER_PAUSED ->
-                "The agent stood still or its clock jumped, by two seconds or more. It pages on nothing until it has "
-                        + "watched calmly again for a while.";
+                "The agent was paused, or its clock jumped, by 2 seconds or more. New pages are delayed "
+                        + "until it has fresh data.";
             case JOURNAL_UNWRITABLE ->
-                "The agent cannot write to its agent.journal-directory. After a restart it would not know what was "
-                        + "wrong before. Make room there, or let the agent's user write.";
+                "The agent cannot write to agent.journal-directory, so open incidents would be lost on a "
+                        + "restart. Free disk space or fix the directory's permissions.";
             case NOTIFIER_FAILING ->
-                "Several attempts in a row to reach an Alertmanager or a webhook have failed. /health says which one, and why.";
+                "Several consecutive attempts to reach an Alertmanager or webhook have failed. /health "
+                        + "shows the receiver and the error.";
             case CONFIG_RELOAD_FAILED ->
-                "SIGHUP was received, but the configuration has an error, so the one before is still in force. "
-                        + "quorumwatch check names the line.";
+                "The new configuration is invalid, so the previous one is still in use. Run quorumwatch "
+                        + "check to see the file and line.";
         };
     }
 }

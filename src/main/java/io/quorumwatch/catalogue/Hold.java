@@ -32,11 +32,11 @@ public record Hold(Duration fixed, int rounds) {
                 : fixed.plus(terms.roundPeriod().multipliedBy(rounds)).plus(terms.roundDeadline());
     }
 
-    /** As a person says it: {@code at once}, {@code after 1m30s}, {@code after 2 × round-period + round-deadline}. */
+    /** As a person says it: {@code immediately}, {@code after 1m30s}, {@code after 2 × round-period + round-deadline}. */
     public String words() {
         if (rounds > 0) {
             return "after " + rounds + " × round-period + round-deadline";
         }
-        return fixed.isZero() ? "at once" : "after " + DurationText.format(fixed);
+        return fixed.isZero() ? "immediately" : "after " + DurationText.format(fixed);
     }
 }
