@@ -25,12 +25,13 @@ import org.jspecify.annotations.Nullable;
  * <caption>Fields</caption>
  * <tr><td>{@link MemberReading}</td><td>kind ("reading"), watched, member, role, asked_at, answered_at, failure (its word, or null),
  *     extra, restarted, signals (an object by {@link Signal#word()}), links (an object, true where up), identity, group, network,
+ *     named_signals (those that the profile defines; left out when empty),
  *     error, complaint, status (the components of {@link MemberStatus} in snake case; left out when nothing is known)</td></tr>
  * <tr><td>{@link Verdict}</td><td>kind ("verdict"), at, watched, concern, condition, subject, state, previous, severity, since, reason,
  *     evidence</td></tr>
  * <tr><td>{@link HealthReport}</td><td>the body of {@code /health}: schema_version, status, generated_at, causes, details, components by
  *     name: status, reason (left out when ready), since, age_ms (at generated_at), critical, details (left out when empty)</td></tr>
- * <tr><td>{@link LogEvent}</td><td>kind ("event"), at, read_at, watched, member, role, event (its {@link EventKind#word()}), fields (an
+ * <tr><td>{@link LogEvent}</td><td>kind ("event"), at, read_at, watched, member, role, event (its {@link LogEvent#name()}), fields (an
  *     object), line</td></tr>
  * <tr><td>{@link Incident}</td><td>kind ("incident"), at, watched, id, state, opened_at, resolved_at, severity, conditions (keys, the loudest
  *     first, each once), findings (condition, subject, severity, since, firing, held_back_by: its {@link HeldBackBy#word()}, or null),
@@ -46,29 +47,46 @@ public final class JsonForm {
     private static final DateTimeFormatter MILLISECONDS =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
 
+    private static final Map<Class<?>, String> KINDS = Map.of(
+            MemberReading.class,
+            "reading",
+            Verdict.class,
+            "verdict",
+            LogEvent.class,
+            "event",
+            Incident.class,
+            "incident",
+            AgentDoubt.class,
+            "doubt");
+
     private JsonForm() {}
 
     /** The JSON form of a message. Its nested values are of the types named above only. */
     public static SortedMap<String, Object> of(BusMessage message) {
-        if (message instanceof MemberReading reading) {
-            return ofReading(reading);
-        }
-        if (message instanceof Verdict verdict) {
-            return ofVerdict(verdict);
-        }
         if (message instanceof HealthReport report) {
             return ofReport(report);
         }
-        if (message instanceof AgentDoubt doubt) {
-            return ofDoubt(doubt);
-        }
-        if (message instanceof LogEvent event) {
-            return ofEvent(event);
-        }
+        SortedMap<String, Object> json = sorted(JsonMapping.MAPPER.convertValue(message, Map.class));
+        put(json, "kind", KINDS.get(message.getClass()));
         if (message instanceof Incident incident) {
-            return IncidentJson.of(incident);
+            json.put(
+                    "conditions",
+                    incident.conditions().stream()
+                            .map(IncidentCondition::condition)
+                            .distinct()
+                            .toList());
+        } else if (message instanceof Verdict verdict) {
+            // Callers get the evidence with its own number types, which a conversion would widen.
+            json.put("evidence", sorted(verdict.evidence()));
+        } else if (message instanceof MemberReading reading) {
+            if (!reading.signals().named().isEmpty()) {
+                json.put("named_signals", sorted(reading.signals().named()));
+            }
+            if (reading.status().equals(MemberStatus.NONE)) {
+                json.remove("status");
+            }
         }
-        throw new IllegalArgumentException("no JSON form: " + message.getClass().getName());
+        return json;
     }
 
     /**
@@ -77,7 +95,7 @@ public final class JsonForm {
      * @throws IllegalArgumentException when a field is missing or not as documented; the message names it
      */
     public static <T extends BusMessage> T read(Class<T> type, Map<String, ?> json) {
-        return type.cast(JsonReader.read(type, new JsonFields(json)));
+        return type.cast(JsonReader.read(type, json));
     }
 
     /** A time as all forms write it; null for {@link Instant#MIN}, which stands for "never". */
@@ -101,66 +119,6 @@ public final class JsonForm {
         return json;
     }
 
-    private static SortedMap<String, Object> ofReading(MemberReading reading) {
-        SortedMap<String, Object> signals = new TreeMap<>();
-        reading.signals().asMap().forEach((signal, value) -> put(signals, signal.word(), plain(value)));
-        SortedMap<String, Object> json = new TreeMap<>();
-        json.put("kind", "reading");
-        json.put("watched", reading.watched());
-        json.put("member", reading.member());
-        json.put("role", reading.role());
-        put(json, "asked_at", time(reading.askedAt()));
-        put(json, "answered_at", time(reading.answeredAt()));
-        put(json, "failure", plain(reading.failure()));
-        json.put("extra", reading.extra());
-        json.put("restarted", reading.restarted());
-        json.put("signals", signals);
-        if (!reading.signals().named().isEmpty()) {
-            put(json, "named_signals", plain(reading.signals().named()));
-        }
-        json.put("links", new TreeMap<>(reading.links()));
-        put(json, "identity", reading.identity());
-        put(json, "group", reading.group());
-        put(json, "network", reading.network());
-        put(json, "error", reading.error());
-        put(json, "complaint", reading.complaint());
-        if (!reading.status().equals(MemberStatus.NONE)) {
-            json.put("status", MemberStatusJson.write(reading.status()));
-        }
-        return json;
-    }
-
-    private static SortedMap<String, Object> ofVerdict(Verdict verdict) {
-        SortedMap<String, Object> json = new TreeMap<>();
-        json.put("kind", "verdict");
-        put(json, "at", time(verdict.at()));
-        json.put("watched", verdict.watched());
-        json.put("concern", verdict.concern().word());
-        json.put("condition", verdict.condition());
-        put(json, "subject", verdict.subject());
-        json.put("state", verdict.state().word());
-        json.put("previous", verdict.previous().word());
-        json.put("severity", verdict.severity().word());
-        put(json, "since", time(verdict.since()));
-        json.put("reason", verdict.reason());
-        put(json, "evidence", plain(verdict.evidence()));
-        return json;
-    }
-
-    private static SortedMap<String, Object> ofEvent(LogEvent event) {
-        SortedMap<String, Object> json = new TreeMap<>();
-        json.put("kind", "event");
-        put(json, "at", time(event.at()));
-        put(json, "read_at", time(event.readAt()));
-        json.put("watched", event.watched());
-        json.put("member", event.member());
-        json.put("role", event.role());
-        json.put("event", event.name());
-        json.put("fields", new TreeMap<>(event.fields()));
-        json.put("line", event.line());
-        return json;
-    }
-
     private static SortedMap<String, Object> ofReport(HealthReport report) {
         SortedMap<String, Object> components = new TreeMap<>();
         report.components()
@@ -181,15 +139,10 @@ public final class JsonForm {
         return json;
     }
 
-    private static SortedMap<String, Object> ofDoubt(AgentDoubt doubt) {
-        SortedMap<String, Object> json = new TreeMap<>();
-        json.put("kind", "doubt");
-        put(json, "at", time(doubt.at()));
-        put(json, "until", time(doubt.until()));
-        put(json, "pages_after", time(doubt.pagesAfter()));
-        json.put("reason", doubt.reason());
-        json.put("lost_ms", doubt.lostMillis());
-        return json;
+    private static SortedMap<String, Object> sorted(Map<?, ?> map) {
+        SortedMap<String, Object> sorted = new TreeMap<>();
+        map.forEach((key, item) -> put(sorted, String.valueOf(key), plain(item)));
+        return sorted;
     }
 
     /** Null stands for "absent" in JSON, which the map's own type does not say. */
@@ -199,14 +152,12 @@ public final class JsonForm {
     }
 
     /** Evidence may hold what is handy for a judge; JSON holds only its own types. */
-    private static @Nullable Object plain(@Nullable Object value) {
+    static @Nullable Object plain(@Nullable Object value) {
         if (value == null) {
             return null;
         }
         if (value instanceof Map<?, ?> map) {
-            SortedMap<String, Object> sorted = new TreeMap<>();
-            map.forEach((key, item) -> put(sorted, String.valueOf(key), plain(item)));
-            return sorted;
+            return sorted(map);
         }
         if (value instanceof Collection<?> items) {
             List<@Nullable Object> list = new ArrayList<>(items.size());

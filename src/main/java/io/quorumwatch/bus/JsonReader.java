@@ -1,173 +1,95 @@
 package io.quorumwatch.bus;
 
-import java.time.Duration;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
+import com.fasterxml.jackson.databind.exc.InvalidNullException;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The way back from {@link JsonForm} to the records. */
+/** Converts a {@link JsonForm} back to its record. Unknown fields are ignored, so that a newer agent can talk to an older one. */
 final class JsonReader {
 
     private JsonReader() {}
 
-    static BusMessage read(Class<? extends BusMessage> type, JsonFields json) {
-        if (type == MemberReading.class) {
-            return reading(json);
-        }
-        if (type == Verdict.class) {
-            return verdict(json);
-        }
+    record Report(
+            HealthStatus status,
+            Instant generatedAt,
+            List<String> causes,
+            Map<String, Object> details,
+            Map<String, Component> components) {}
+
+    record Component(
+            HealthStatus status,
+            @Nullable String reason,
+            Instant since,
+            long ageMs,
+            boolean critical,
+            Map<String, Object> details) {}
+
+    record SignalFields(Map<String, Object> signals, Map<String, Object> namedSignals) {}
+
+    static BusMessage read(Class<? extends BusMessage> type, Map<String, ?> json) {
         if (type == HealthReport.class) {
-            return report(json);
+            return report(bind(Report.class, json));
         }
-        if (type == AgentDoubt.class) {
-            return doubt(json);
+        Map<String, Object> fields = new HashMap<>(json);
+        if (type == MemberReading.class) {
+            SignalFields found = bind(SignalFields.class, json);
+            Map<String, Object> signals = new HashMap<>(found.signals());
+            signals.keySet().removeIf(name -> Signal.named(name) == null);
+            signals.putAll(found.namedSignals());
+            fields.put("signals", signals);
+            fields.putIfAbsent("status", MemberStatus.NONE);
+        } else if (type == LogEvent.class) {
+            fields.put("kind", EventKind.named(String.valueOf(json.get("event"))));
         }
-        if (type == LogEvent.class) {
-            return event(json);
-        }
-        if (type == Incident.class) {
-            return IncidentJson.read(json);
-        }
-        throw new IllegalArgumentException("no JSON form: " + type.getName());
+        return bind(type, fields);
     }
 
-    private static MemberReading reading(JsonFields json) {
-        Signals.Builder signals = new Signals.Builder();
-        json.object("signals").forEach((word, value) -> {
-            if (Signal.named(word) != null) {
-                signals.set(word, number(word, value));
-            }
-        });
-        json.object("named_signals").forEach((name, value) -> signals.set(name, number(name, value)));
-        Map<String, Boolean> links = new TreeMap<>();
-        json.object("links").forEach((peer, up) -> links.put(peer, Boolean.TRUE.equals(up)));
-        return new MemberReading(
-                json.text("watched"),
-                json.text("member"),
-                json.text("role"),
-                json.time("asked_at"),
-                json.time("answered_at"),
-                json.wordOrNull(ScrapeFailure.class, "failure"),
-                json.truth("extra"),
-                json.truth("restarted"),
-                signals.build(),
-                links,
-                json.textOrNull("identity"),
-                json.textOrNull("group"),
-                json.textOrNull("network"),
-                json.textOrNull("error"),
-                json.textOrNull("complaint"),
-                MemberStatusJson.read(json.object("status")));
-    }
-
-    private static LogEvent event(JsonFields json) {
-        Map<String, String> fields = new TreeMap<>();
-        json.object("fields").forEach((name, value) -> fields.put(name, String.valueOf(value)));
-        return new LogEvent(
-                json.text("watched"),
-                json.text("member"),
-                json.text("role"),
-                json.time("at"),
-                json.time("read_at"),
-                EventKind.named(json.text("event")),
-                fields,
-                json.text("line"),
-                json.text("event"));
-    }
-
-    private static Verdict verdict(JsonFields json) {
-        return new Verdict(
-                json.text("watched"),
-                json.word(Concern.class, "concern"),
-                json.text("condition"),
-                json.textOrNull("subject"),
-                json.word(VerdictState.class, "state"),
-                json.word(VerdictState.class, "previous"),
-                json.word(Severity.class, "severity"),
-                json.time("at"),
-                json.time("since"),
-                json.text("reason"),
-                widened(json.object("evidence")));
-    }
-
-    private static HealthReport report(JsonFields json) {
-        Instant generatedAt = json.time("generated_at");
+    private static HealthReport report(Report json) {
         SortedMap<String, ComponentHealth> components = new TreeMap<>();
-        Map<String, Object> objects = json.object("components");
-        objects.forEach((name, ignored) -> components.put(
-                name, component(name, generatedAt, new JsonFields(new JsonFields(objects).object(name)))));
-        return new HealthReport(
-                json.word(HealthStatus.class, "status"),
-                generatedAt,
-                json.texts("causes"),
-                widened(json.object("details")),
-                components);
+        json.components()
+                .forEach((name, each) -> components.put(
+                        name,
+                        new ComponentHealth(
+                                name,
+                                each.status(),
+                                each.reason(),
+                                each.since(),
+                                json.generatedAt().minusMillis(each.ageMs()),
+                                each.critical(),
+                                each.details())));
+        return new HealthReport(json.status(), json.generatedAt(), json.causes(), json.details(), components);
     }
 
-    private static ComponentHealth component(String name, Instant generatedAt, JsonFields json) {
-        return new ComponentHealth(
-                name,
-                json.word(HealthStatus.class, "status"),
-                json.textOrNull("reason"),
-                json.time("since"),
-                generatedAt.minus(Duration.ofMillis(json.whole("age_ms"))),
-                json.truth("critical"),
-                widened(json.object("details")));
+    private static <T> T bind(Class<T> type, Map<String, ?> json) {
+        try {
+            return JsonMapping.MAPPER.convertValue(json, type);
+        } catch (IllegalArgumentException e) {
+            throw e.getCause() instanceof JsonMappingException cause
+                    ? new IllegalArgumentException(describe(cause), e)
+                    : e;
+        }
     }
 
-    private static AgentDoubt doubt(JsonFields json) {
-        return new AgentDoubt(
-                json.time("at"),
-                json.time("until"),
-                json.time("pages_after"),
-                json.text("reason"),
-                json.whole("lost_ms"));
-    }
-
-    private static double number(String word, @Nullable Object value) {
-        if (value instanceof Number number) {
-            return number.doubleValue();
+    private static String describe(JsonMappingException e) {
+        if (e instanceof InvalidNullException missing) {
+            return "field " + missing.getPropertyName() + " is missing";
         }
-        if ("+Inf".equals(value)) {
-            return Double.POSITIVE_INFINITY;
-        }
-        if ("-Inf".equals(value)) {
-            return Double.NEGATIVE_INFINITY;
-        }
-        throw new IllegalArgumentException("field signals." + word + ": expected a number, found " + value);
-    }
-
-    /** JSON does not tell an int from a long; which of them comes back must not depend on how large the number is. */
-    private static Map<String, Object> widened(Map<String, Object> object) {
-        Map<String, Object> result = new TreeMap<>();
-        object.forEach((key, value) -> putWidened(result, key, value));
-        return result;
-    }
-
-    @SuppressWarnings("NullAway")
-    private static void putWidened(Map<String, Object> result, String key, @Nullable Object value) {
-        result.put(key, widen(value));
-    }
-
-    private static @Nullable Object widen(@Nullable Object value) {
-        if (value instanceof Integer number) {
-            return number.longValue();
-        }
-        if (value instanceof List<?> items) {
-            List<@Nullable Object> list = new ArrayList<>(items.size());
-            items.forEach(item -> list.add(widen(item)));
-            return list;
-        }
-        if (value instanceof Map<?, ?> map) {
-            Map<String, Object> object = new TreeMap<>();
-            map.forEach((key, item) -> putWidened(object, String.valueOf(key), item));
-            return object;
-        }
-        return value;
+        String field = e.getPath().stream()
+                .map(JsonMappingException.Reference::getFieldName)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining("."));
+        return "field " + field + ": "
+                + (e instanceof InvalidFormatException invalid
+                        ? "invalid value " + invalid.getValue()
+                        : e.getOriginalMessage());
     }
 }

@@ -6,10 +6,7 @@ import io.vertx.core.json.jackson.JacksonCodec;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A {@link JsonForm} as text, and back. These are maps, lists and plain values, so what maps Java objects is not needed;
- * {@link JsonObject}'s own methods would load it, at a third of a second of every start.
- */
+/** Converts a {@link JsonForm} to text and back. */
 public final class JsonText {
 
     private static final JacksonCodec CODEC = new JacksonCodec();

@@ -110,12 +110,26 @@ class JsonFormTest {
         json.put("state", "maybe");
         assertThatThrownBy(() -> JsonForm.read(Verdict.class, json))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("field state: unknown word maybe");
+                .hasMessageContaining("field state: invalid value maybe");
         json.put("state", "ok");
         json.put("since", "yesterday");
         assertThatThrownBy(() -> JsonForm.read(Verdict.class, json))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("field since");
+    }
+
+    @Test
+    void roundTripsSignalsAndEventsThatAProfileDefines() {
+        Signals.Builder signals = SampleMessages.READING.signals().toBuilder();
+        signals.set("queue-depth", 7);
+        readsBackWhatItWrote(SampleMessages.READING.with(signals.build()));
+        Instant at = SampleMessages.START;
+        LogEvent event = new LogEvent("kv", "a", "member", at, at, EventKind.CUSTOM, Map.of(), "line", "upload-failed");
+        readsBackWhatItWrote(event);
+        assertThat(JsonForm.of(event))
+                .containsEntry("event", "upload-failed")
+                .containsEntry("kind", "event")
+                .containsOnlyKeys("at", "event", "fields", "kind", "line", "member", "read_at", "role", "watched");
     }
 
     private static String text(BusMessage message) {
