@@ -153,6 +153,11 @@ public final class ProfileNode {
         return scalar();
     }
 
+    /** Text that may be the empty string. */
+    public String textOrEmpty() {
+        return !isAbsent() && node instanceof ScalarNode ? scalar() : text();
+    }
+
     public @Nullable String optionalText() {
         return isAbsent() ? null : text();
     }

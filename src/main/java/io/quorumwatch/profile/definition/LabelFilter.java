@@ -1,10 +1,11 @@
 package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.source.exposition.Labels;
+import java.util.Objects;
 import java.util.Set;
 
 /**
- * Selects series by the value of one label.
+ * Selects series by the value of one label. As in Prometheus, a missing label has the empty value.
  *
  * @param exclude whether series with one of the values are left out instead of selected
  */
@@ -16,7 +17,6 @@ public record LabelFilter(String label, Set<String> values, boolean exclude) {
 
     /** Whether a series with these labels passes the filter. */
     public boolean accepts(Labels labels) {
-        String value = labels.get(label);
-        return exclude != (value != null && values.contains(value));
+        return exclude != values.contains(Objects.requireNonNullElse(labels.get(label), ""));
     }
 }

@@ -65,16 +65,15 @@ final class Sources {
         Map<String, String> labels = new HashMap<>();
         List<LabelFilter> filters = new ArrayList<>();
         entry.get("labels").entries().forEach((label, value) -> {
-            if (value.isList()) {
-                filters.add(new LabelFilter(label, Set.copyOf(value.nonEmpty().texts()), false));
+            if (value.isList() || value.textOrEmpty().isEmpty()) {
+                filters.add(new LabelFilter(label, labelValues(value), false));
             } else {
                 labels.put(label, labelValue(value));
             }
         });
         entry.get("not-labels")
                 .entries()
-                .forEach((label, value) -> filters.add(
-                        new LabelFilter(label, Set.copyOf(value.nonEmpty().texts()), true)));
+                .forEach((label, value) -> filters.add(new LabelFilter(label, labelValues(value), true)));
         return new Source(
                 metrics(entry.get("metrics")),
                 labels,
@@ -144,6 +143,10 @@ final class Sources {
             throw name.invalid("a metric name without labels");
         }
         return name.text();
+    }
+
+    private static Set<String> labelValues(ProfileNode list) {
+        return list.nonEmpty().items().stream().map(ProfileNode::textOrEmpty).collect(Collectors.toSet());
     }
 
     private static String labelValue(ProfileNode value) {
