@@ -49,7 +49,7 @@ class RunbookPageTest {
     void everyLimitIsNamedWithItsNumber() {
         assertThat(Arrays.stream(Condition.values()).flatMap(condition -> Explanation.limits(condition).stream()))
                 .contains(Limit.values());
-        assertThat(PAGE).contains("`raft-lag-entries` 5", "`leader-changes` committee size + 1", "`blind-share` 33 %");
+        assertThat(PAGE).contains("`raft-lag-entries` 5", "`leader-changes` cluster size + 1", "`blind-share` 33.3 %");
     }
 
     @Test
