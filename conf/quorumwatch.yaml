@@ -46,6 +46,9 @@ notify:
 #maintenance: []
 # e.g. maintenance: [{clusters: [kv], members: [m0], from: 2027-01-15T22:00:00Z, until: 2027-01-15T23:00:00Z, outage: false, reason: new disk}]
 
+# Custom profiles: new rules for a built-in system, or a new system. The name defaults to the file name without its extension.
+#profile-files: []
+
 clusters:
   - name: acme.mainnet                  # used in /health/NAME and as the "watched" label
     profile: zipnet                     # etcd, mosaik, zipnet, netsy, zksync, interop, or one from profile-files
