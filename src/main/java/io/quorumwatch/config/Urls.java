@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -92,5 +93,19 @@ public final class Urls {
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList();
+    }
+
+    /** Returns a redacted URL that still differs between different secrets, for stored comparisons. Applying it twice changes nothing. */
+    public static String fingerprint(String url) {
+        if (!url.contains("://") || url.contains("#")) {
+            return url;
+        }
+        String redacted = redact(url);
+        return redacted.equals(url)
+                ? url
+                : redacted + "#"
+                        + UUID.nameUUIDFromBytes(url.getBytes(StandardCharsets.UTF_8))
+                                .toString()
+                                .substring(0, 8);
     }
 }

@@ -4,11 +4,13 @@ import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.Urls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ public record ClusterMemory(
         List<Verdict> standing) {
 
     public ClusterMemory {
-        addresses = Set.copyOf(addresses);
+        addresses = addresses.stream().map(Urls::fingerprint).collect(Collectors.toUnmodifiableSet());
         standing = List.copyOf(standing);
     }
 
@@ -40,7 +42,9 @@ public record ClusterMemory(
 
     /** Whether the plan is for the cluster that this is about, and not for another one that has its name now: no member is the same. */
     public boolean isOf(WatchPlan plan) {
-        return watched.equals(plan.watched()) && plan.anyIn(addresses);
+        return watched.equals(plan.watched())
+                && (plan.anyIn(addresses)
+                        || plan.addresses().stream().map(Urls::fingerprint).anyMatch(addresses::contains));
     }
 
     /** The same cluster, of which nothing is to be remembered. */
