@@ -1,0 +1,121 @@
+package io.quorumwatch.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.Agent;
+import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.testing.FakeAnswer;
+import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.testing.process.FreePorts;
+import io.quorumwatch.testing.process.HttpProbe;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Recreates the situation of the released fixtures, and expects every JSON field and series of the release. */
+class HttpOutputVertxTest {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private static Vertx vertx;
+    private static HttpProbe http;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        var registry = VertxMetrics.newRegistry();
+        vertx = VertxMetrics.builder(new VertxOptions(), registry).build();
+        String yaml = Files.readString(Released.file("agent.yaml"))
+                .replace(":28101", ":" + serve("etcd-member.prom"))
+                .replace(":28103", ":" + serve("mosaik-member.prom"))
+                .replace(":28102", ":" + FreePorts.take(1).get(0));
+        Files.createFile(directory.resolve("server-1.log"));
+        Agent agent = new Agent(Released.load(Files.writeString(directory.resolve("agent.yaml"), yaml)), registry);
+        Waiting.await(vertx.deployVerticle(agent));
+        http = new HttpProbe(URI.create("http://" + agent.listen()));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        Waiting.await(vertx.close());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/health, health",
+        "/health/store, health_store",
+        "/health/store/member, health_store_member",
+        "/livez, livez",
+        "/readyz, readyz",
+        "/api/v1/clusters, api_v1_clusters",
+        "/api/v1/clusters/store, api_v1_clusters_store",
+        "/api/v1/clusters/store/safe-to-restart?member=etcd-1, safe-to-restart",
+        "/api/v1/incidents, api_v1_incidents",
+        "/api/v1/blind-spots, api_v1_blind-spots"
+    })
+    void keepsJsonFieldsAndTheirTypes(String path, String fixture) throws Exception {
+        JsonNode released =
+                JSON.readTree(Released.file("http/" + fixture + ".json").toFile());
+
+        Eventually.passes(path + " has the released fields", Waiting.LIMIT, () -> {
+            Set<String> missing = fields("", released);
+            // These depend on the load of the machine and on how long the static mock has been running.
+            missing.removeIf(field -> field.matches("\\.components\\.(agent|committee)/\\w+\\.(reason|details).*"));
+            missing.removeAll(fields("", JSON.readTree(http.get(path).body())));
+            assertThat(missing).isEmpty();
+        });
+    }
+
+    @Test
+    void keepsMetricNamesAndLabels() throws Exception {
+        String released = Files.readString(Released.file("series.txt"));
+
+        Eventually.passes("/metrics has the released series", Waiting.LIMIT, () -> {
+            Set<Set<String>> missing = series(released);
+            missing.removeAll(series(http.get("/metrics").body()));
+            assertThat(missing).isEmpty();
+        });
+    }
+
+    private static int serve(String metrics) throws Exception {
+        return FakeMember.start(vertx, FakeAnswer.page(Files.readString(Path.of("src/test/resources/pages", metrics))))
+                .port();
+    }
+
+    /** The path of every field, and its type unless it is null. */
+    private static Set<String> fields(String path, JsonNode node) {
+        Set<String> fields = new TreeSet<>(Set.of(path));
+        if (!node.isNull()) {
+            fields.add(path + ": " + node.getNodeType());
+        }
+        if (node.isArray()) {
+            node.forEach(element -> fields.addAll(fields(path + "[]", element)));
+        }
+        node.properties().forEach(field -> fields.addAll(fields(path + "." + field.getKey(), field.getValue())));
+        return fields;
+    }
+
+    /** Each series as its name and label names. */
+    private static Set<Set<String>> series(String exposition) {
+        return exposition
+                .lines()
+                .map(line -> line.replaceAll("=\"[^\"]*\"", "").replaceFirst(" .*", ""))
+                .map(line -> Stream.of(line.split("[{,}]")).collect(Collectors.toSet()))
+                .collect(Collectors.toSet());
+    }
+}

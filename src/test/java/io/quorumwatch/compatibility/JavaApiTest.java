@@ -1,0 +1,52 @@
+package io.quorumwatch.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.Agent;
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.model.JApiClass;
+import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JavaApiTest {
+
+    @Test
+    void keepsEveryReleasedClassAndMember(@TempDir Path directory) throws Exception {
+        Options options = Options.newDefault();
+        options.setOutputOnlyBinaryIncompatibleModifications(true);
+        List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
+                        .compare(
+                                new JApiCmpArchive(Released.file("api.jar").toFile(), "released"),
+                                new JApiCmpArchive(currentJar(directory), "current"))
+                        .stream()
+                        .filter(type -> type.getOldClass().isPresent())
+                        .toList();
+
+        assertThat(classes).extracting(JApiClass::getFullyQualifiedName).contains(Agent.class.getName());
+        assertThat(classes.stream()
+                        .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
+                        .map(JApiClass::getFullyQualifiedName)
+                        .toList())
+                .as(() -> new StdoutOutputGenerator(options, new ArrayList<>(classes)).generate())
+                .isEmpty();
+    }
+
+    private static File currentJar(Path directory) throws Exception {
+        Path classes = Path.of(
+                Agent.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        File jar = directory.resolve("current.jar").toFile();
+        ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+        assertThat(tool.run(System.out, System.err, "c0f", jar.getPath(), "-C", classes.toString(), "."))
+                .isZero();
+        return jar;
+    }
+}

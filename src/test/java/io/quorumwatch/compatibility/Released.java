@@ -1,0 +1,32 @@
+package io.quorumwatch.compatibility;
+
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.profile.ProfileVocabulary;
+import io.quorumwatch.profile.Profiles;
+import java.nio.file.Path;
+
+/**
+ * Fixtures produced by the release (commit be29dc5). Never regenerate them with newer code.
+ *
+ * <p>{@code api.jar} holds the public types of the root, bus, config, catalogue, time, judge and profile packages,
+ * {@code VertxMetrics}, and every type in their signatures. The journal, recording, series and HTTP responses come from
+ * running {@code agent.yaml} against mock members, with etcd-2 down.
+ */
+final class Released {
+
+    private Released() {}
+
+    static Path file(String name) {
+        return Path.of("src/test/resources/released", name);
+    }
+
+    /** Loads a configuration the way a program written against the release does. */
+    static AgentConfig load(Path file) throws InvalidConfigException {
+        return ConfigLoader.load(
+                file, new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges()));
+    }
+}

@@ -1,0 +1,108 @@
+package io.quorumwatch.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.desk.journal.Journal;
+import io.quorumwatch.desk.journal.JournalVerifier;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.replay.Replay;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.time.AgentClock;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Opens the files of the release. {@code ReleasedCursorsTest} covers its log cursors. */
+@ExtendWith(VertxExtension.class)
+class StoredDataVertxTest {
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"defaults.yaml", "options.yaml"})
+    void loadsEveryReleasedConfigurationKey(String name) throws Exception {
+        for (String file : List.of("web.yaml", "hook.secret", "acme.token", "push.token")) {
+            Files.writeString(directory.resolve(file), "# placeholder");
+        }
+        Files.copy(Path.of("src/test/resources/tls/authority.pem"), directory.resolve("acme-ca.pem"));
+
+        assertThat(Released.load(Files.copy(Released.file(name), directory.resolve(name)))
+                        .clusters())
+                .extracting(ClusterConfig::name)
+                .containsExactly("acme.mainnet", "kv");
+    }
+
+    @Test
+    void restoresAndExtendsTheJournal(Vertx vertx) throws Exception {
+        Files.copy(Released.file("journal/journal-00000001.jsonl"), directory.resolve("journal-00000001.jsonl"));
+        long records = JournalVerifier.verify(directory).records();
+        Failures failures = new Failures(new CopyOnWriteArrayList<>());
+        Journal journal =
+                new Journal(directory, "released", failures, new FixedClock(Instant.parse("2026-12-25T09:24:10Z"), 0));
+
+        String deployment = Waiting.await(vertx.deployVerticle(journal));
+        List<ClusterMemory> restored = List.copyOf(journal.remembered().clusters());
+        Waiting.await(vertx.undeploy(deployment));
+
+        assertThat(restored)
+                .extracting(ClusterMemory::open)
+                .extracting(Incident::id)
+                .containsExactlyInAnyOrder("committee-20261225T092336.419Z", "store-20261225T092338.154Z");
+        assertThat(restored)
+                .flatExtracting(ClusterMemory::standing)
+                .extracting(Verdict::condition)
+                .contains("leader-absent", "member-down", "quorum-lost");
+        assertThat(failures.reasons()).isEmpty();
+        JournalVerifier.Result extended = JournalVerifier.verify(directory);
+        assertThat(extended.damage()).isNull();
+        assertThat(extended.records()).isGreaterThan(records);
+    }
+
+    @Test
+    void replaysEveryRecordedScrape() throws Exception {
+        List<MemberReading> readings = new ArrayList<>();
+        for (String cluster : List.of("store", "committee")) {
+            Path recording = Released.file("recording/" + cluster);
+            Replay replay = new Replay(
+                    Released.load(recording.resolve("quorumwatch.yaml")).clusters(), Profiles.load(), Replay.Sight.ALL);
+            replay.showReadings(readings::add);
+            replay.play(recording, change -> {});
+        }
+
+        assertThat(readings)
+                .hasSize(14)
+                .filteredOn(reading -> reading.failure() != null)
+                .hasSize(5)
+                .extracting(MemberReading::member)
+                .containsOnly("etcd-2");
+    }
+
+    private record FixedClock(Instant wall, long nanos) implements AgentClock {}
+
+    private record Failures(List<String> reasons) implements Journal.Listener {
+
+        @Override
+        public void written() {}
+
+        @Override
+        public void failed(String reason) {
+            reasons.add(reason);
+        }
+    }
+}
