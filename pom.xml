@@ -23,6 +23,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <main.class>io.quorumwatch.Quorumwatch</main.class>
     <classes.folder>classes</classes.folder>
+    <!-- Errors only: the lint step reports warnings. -->
+    <error-prone>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:AnnotatedPackages=io.quorumwatch -Xep:CheckReturnValue:ERROR -XepOpt:CheckReturnValue:Packages=io.quorumwatch</error-prone>
+    <executable.name>quorumwatch</executable.name>
+    <maven.test.skip>false</maven.test.skip>
 
     <!-- The newest set that resolves together: one minor of Vert.x, never mixed, no ranges. -->
     <vertx.version>5.2.3</vertx.version>
@@ -39,13 +43,17 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <japicmp.version>0.27.0</japicmp.version>
+    <jazzer.version>0.30.0</jazzer.version>
+    <exec-plugin.version>3.6.4</exec-plugin.version>
     <jmh.version>1.37</jmh.version>
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- Tests of one process; -DexcludedGroups= or -Dgroups= narrows them. -->
-    <skipITs>false</skipITs>
+    <skipTests>${maven.test.skip}</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <test.java>${java.home}</test.java>
   </properties>
 
@@ -134,11 +142,13 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <version>${logback.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>${picocli.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>at.favre.lib</groupId>
@@ -217,13 +227,12 @@
     <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <version>${japicmp.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
-    <finalName>quorumwatch</finalName>
     <outputDirectory>${project.build.directory}/${classes.folder}</outputDirectory>
     <plugins>
       <plugin>
@@ -283,6 +292,7 @@
               <include>src/main/java/**/*.java</include>
               <include>src/test/java/**/*.java</include>
               <include>src/jmh/java/**/*.java</include>
+              <include>src/it/**/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
@@ -306,15 +316,12 @@
         <configuration>
           <fork>true</fork>
           <parameters>true</parameters>
-          <showWarnings>true</showWarnings>
           <compilerArgs>
-            <!-- Not classfile: hundreds of warnings about annotations in Vert.x's jars would leave no room for our own. -->
-            <arg>-Xlint:all,-classfile,-processing,-serial,-try</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <!-- Text is put together by plain code: to make that code at run time would be a part of every start. -->
-            <arg>-XDstringConcat=inline</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.quorumwatch -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:CheckReturnValue:ERROR -XepOpt:CheckReturnValue:Packages=io.quorumwatch</arg>
+            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseParallelGC</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -339,6 +346,24 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>${error-prone} -Xep:NullAway:ERROR</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>${error-prone} -Xep:NullAway:OFF</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -369,6 +394,7 @@
           <forkCount>3</forkCount>
           <systemPropertyVariables>
             <quorumwatch.jar>${project.build.directory}/quorumwatch.jar</quorumwatch.jar>
+            <quorumwatch.version>${project.version}</quorumwatch.version>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -387,9 +413,11 @@
         <configuration>
           <archive>
             <manifest>
-              <mainClass>${main.class}</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
+            <manifestEntries>
+              <Automatic-Module-Name>io.quorumwatch</Automatic-Module-Name>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>
@@ -404,6 +432,8 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <!-- A separate file, so that the Maven artifact stays the thin library jar. -->
+              <outputFile>${project.build.directory}/${executable.name}.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
@@ -464,12 +494,264 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pbenchmark -DskipTests package, then java -jar target/benchmarks.jar: the JMH benchmarks of src/jmh.
+      <!-- Lint, release packages and the host project. -Dquick leaves them out. -->
+      <id>full</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>${exec-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>lint</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${maven.test.skip}</skip>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>@src/lint/java.options</argument>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>io.quorumwatch.lint.JavaLint</argument>
+                    <argument>${project.build.directory}/lint-classes</argument>
+                    <argument>src</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <doclint>none</doclint>
+                  <quiet>true</quiet>
+                  <use>false</use>
+                  <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                  <excludePackageNames>io.quorumwatch.cli*:io.quorumwatch.internal*:io.quorumwatch.simulate*</excludePackageNames>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>3.8.0</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <tarLongFileMode>posix</tarLongFileMode>
+                  <descriptors>
+                    <descriptor>src/dist/archive.xml</descriptor>
+                  </descriptors>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <version>1.15</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <attach>false</attach>
+                  <controlDir>${project.basedir}/src/dist/deb</controlDir>
+                  <dataSet>
+                    <data>
+                      <type>file</type>
+                      <src>${project.basedir}/src/dist/bin/quorumwatch</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/quorumwatch/bin</prefix>
+                        <filemode>755</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.build.directory}/quorumwatch.jar</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/quorumwatch/lib</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.basedir}/scripts/java.options</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/quorumwatch/lib</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.basedir}/conf/quorumwatch.service</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/systemd/system</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.basedir}/conf</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/quorumwatch/conf</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.basedir}/LICENSE</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/doc/quorumwatch</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>template</type>
+                      <paths>
+                        <path>etc/quorumwatch</path>
+                      </paths>
+                    </data>
+                    <data>
+                      <type>link</type>
+                      <linkName>/usr/bin/quorumwatch</linkName>
+                      <linkTarget>../share/quorumwatch/bin/quorumwatch</linkTarget>
+                    </data>
+                  </dataSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <version>3.10.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>install</goal>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+                <configuration>
+                  <skipInstallation>${skipITs}</skipInstallation>
+                  <skipInvocation>${skipITs}</skipInvocation>
+                  <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
+                  <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+                  <settingsFile>src/it/settings.xml</settingsFile>
+                  <streamLogsOnFailures>true</streamLogsOnFailures>
+                  <mavenOpts>-XX:TieredStopAtLevel=1</mavenOpts>
+                  <goals>
+                    <goal>compile</goal>
+                  </goals>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -Pfuzz -Dquick -Dfuzz.target=EXPOSITION process-test-classes; FuzzTarget lists the targets. -->
+      <id>fuzz</id>
+      <properties>
+        <fuzz.target>EXPOSITION</fuzz.target>
+        <fuzz.seconds>300</fuzz.seconds>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer</artifactId>
+          <version>${jazzer.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>${exec-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>fuzz</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
+                  <workingDirectory>${project.build.directory}/fuzz/${fuzz.target}</workingDirectory>
+                  <arguments>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>com.code_intelligence.jazzer.Jazzer</argument>
+                    <argument>--target_class=io.quorumwatch.fuzz.Fuzzer</argument>
+                    <argument>--target_args=${fuzz.target}</argument>
+                    <argument>--instrumentation_includes=io.quorumwatch.**</argument>
+                    <argument>-max_total_time=${fuzz.seconds}</argument>
+                    <argument>.</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -Pbenchmark -Dquick -DskipTests package, then java -jar target/benchmarks.jar: the JMH benchmarks of src/jmh.
            Compiled into a folder of their own, so that they never end up in the agent's jar. -->
       <id>benchmark</id>
       <properties>
         <main.class>org.openjdk.jmh.Main</main.class>
         <classes.folder>benchmark-classes</classes.folder>
+        <executable.name>benchmarks</executable.name>
       </properties>
       <dependencies>
         <dependency>
@@ -480,7 +762,7 @@
         </dependency>
       </dependencies>
       <build>
-        <finalName>benchmarks</finalName>
+        <finalName>benchmark-classes</finalName>
         <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>

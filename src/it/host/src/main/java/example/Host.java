@@ -1,0 +1,49 @@
+package example;
+
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorumwatch.Agents;
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.HealthReport;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import org.slf4j.LoggerFactory;
+
+/** Embeds the agent, and fails if the library interferes with the application. */
+public final class Host {
+
+    private Host() {}
+
+    public static void main(String[] arguments) throws Exception {
+        var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        Vertx vertx = Vertx.vertx();
+        try {
+            vertx.deployVerticle(Agents.fromFile(Path.of("quorumwatch.yaml"), registry))
+                    .await();
+            HealthReport health = vertx.eventBus()
+                    .<HealthReport>request(Addresses.HEALTH, "")
+                    .await()
+                    .body();
+
+            expect(!health.status().healthy(), "a cluster without members is not healthy");
+            expect(registry.scrape().contains("quorumwatch_info"), "the host's registry has the agent's metrics");
+        } finally {
+            vertx.close().await();
+        }
+        expect("m1".equals(ReleasedProgram.awaitMemberDown().subject()), "the released program gets its verdict");
+        expect(LoggerFactory.getLogger(Host.class).isInfoEnabled(), "the host still logs at INFO");
+        expect(copies("io/vertx/core/Vertx.class") == 1, "the library bundles no Vert.x");
+        expect(copies("ch/qos/logback/classic/Logger.class") == 0, "Logback is optional");
+        expect(copies("picocli/CommandLine.class") == 0, "picocli is optional");
+    }
+
+    private static long copies(String resource) {
+        return Host.class.getClassLoader().resources(resource).count();
+    }
+
+    private static void expect(boolean condition, String description) {
+        if (!condition) {
+            throw new AssertionError("Expected: " + description);
+        }
+    }
+}

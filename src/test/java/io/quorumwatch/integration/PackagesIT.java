@@ -1,0 +1,82 @@
+package io.quorumwatch.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.ChildProcess;
+import io.quorumwatch.testing.process.HttpProbe;
+import io.quorumwatch.testing.process.Programs;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs each package outside the checkout, without privileges and without the JDK's development modules. */
+class PackagesIT {
+
+    private static final String VERSION = System.getProperty("quorumwatch.version");
+    private static final String JRE_ONLY = "--limit-modules java.se,jdk.unsupported,jdk.management,jdk.net";
+
+    private Path directory;
+
+    @BeforeEach
+    void createDirectory(@TempDir Path temporary) throws IOException {
+        Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
+        directory = Files.createDirectory(temporary.resolve("with space"));
+    }
+
+    @Test
+    void theArchiveHasOneTopFolderAndRuns() throws IOException {
+        String name = "quorumwatch-" + VERSION;
+        extract("tar", "-xzf", built(name + ".tar.gz"));
+
+        assertThat(directory.toFile().list()).containsExactly(name);
+        assertServes(directory.resolve(name + "/bin/quorumwatch"));
+    }
+
+    @Test
+    void theDebianPackageHasTheUnitAndRuns() throws IOException {
+        extract(Programs.require("dpkg-deb").toString(), "-x", built("quorumwatch_" + VERSION + "_all.deb"), ".");
+
+        assertThat(directory.resolve("usr/lib/systemd/system/quorumwatch.service"))
+                .hasSameTextualContentAs(Path.of("conf/quorumwatch.service"));
+        assertServes(directory.resolve("usr/bin/quorumwatch"));
+    }
+
+    private static String built(String file) {
+        return Programs.jar().resolveSibling(file).toString();
+    }
+
+    private void extract(String... command) {
+        try (ChildProcess process = ChildProcess.start("extract", directory, Map.of(), List.of(command))) {
+            assertThat(process.awaitEnd(Waiting.LIMIT))
+                    .as("%s", process.output())
+                    .isZero();
+        }
+    }
+
+    private void assertServes(Path launcher) throws IOException {
+        List<String> command = new ArrayList<>();
+        if (Files.getAttribute(directory, "unix:uid").equals(0)) {
+            command.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
+        }
+        command.addAll(List.of(launcher.toString(), "demo", "--listen", "127.0.0.1:0", "--log.format", "json"));
+        Map<String, String> environment =
+                Map.of("JAVA_HOME", System.getProperty("java.home"), "QUORUMWATCH_JAVA_OPTIONS", JRE_ONLY);
+        try (ChildProcess agent = ChildProcess.start("packaged agent", directory, environment, command)) {
+            String started = agent.awaitLine("agent_started", Waiting.LIMIT, line -> line.contains("agent_started"));
+            HttpProbe http = new HttpProbe(URI.create("http://" + new JsonObject(started).getString("listen")));
+
+            assertThat(http.get("/").status()).isEqualTo(200);
+            assertThat(http.get("/metrics").body()).contains("quorumwatch_info", "version=\"" + VERSION + "\"");
+        }
+    }
+}
