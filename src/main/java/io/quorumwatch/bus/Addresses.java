@@ -56,7 +56,8 @@ public final class Addresses {
      * Internal, local: a {@code request} probes and then scrapes every member of the cluster. Request and reply have no body.
      *
      * <p><b>Answered by</b> the cluster's scraper, after it has published an extra reading of every member whose probe and scrape both
-     * started after the request. <b>Repetition</b>: concurrent requests share one refresh, and refreshes are at least a second apart.
+     * started after the request. Members whose scrapes time out are skipped.
+     * <b>Repetition</b>: concurrent requests share one refresh, and refreshes are at least a second apart.
      * <b>Silence</b> or a failure means that there is no fresh evidence.
      */
     public static String refresh(String cluster) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Optional settings of one cluster. Start from {@link #DEFAULTS} and use the {@code with} methods.
  *
  * @param probeEvery interval of the profile's read-only API probes; null if probes are disabled
- * @param reconnectEvery how long a connection to a member is reused before a new one is opened
+ * @param reconnectEvery how often a new connection to each member is tested where no API probes do so
  * @param notReadyOnPage whether every page makes the cluster {@code not_ready}, even while it serves
  */
 public record ClusterOptions(@Nullable Duration probeEvery, Duration reconnectEvery, boolean notReadyOnPage) {

@@ -13,6 +13,7 @@ import io.quorumwatch.profile.definition.OwnInstance;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.ProfileFile;
 import io.quorumwatch.profile.definition.ProfileLayer;
+import io.quorumwatch.profile.etcd.EtcdDeriver;
 import io.quorumwatch.profile.interop.InteropDeriver;
 import io.quorumwatch.profile.logs.LogReader;
 import io.quorumwatch.profile.mosaik.MosaikDeriver;
@@ -178,6 +179,8 @@ public final class Profiles {
             case "interop" ->
                 new Derivers(
                         InteropDeriver.FAMILIES, false, (kind, cluster, others) -> new InteropDeriver(kind, cluster));
+            case "etcd" ->
+                new Derivers(EtcdDeriver.FAMILIES, false, (kind, cluster, others) -> new EtcdDeriver(cluster));
             case "mosaik" -> new Derivers(MosaikDeriver.FAMILIES, true, MosaikDeriver::new);
             case "netsy" ->
                 new Derivers(NetsyDeriver.FAMILIES, true, (kind, cluster, others) -> new NetsyDeriver(kind, cluster));

@@ -20,6 +20,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.judge.panel.JudgePanel;
+import io.quorumwatch.profile.Profiles;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public final class Scene {
     private final Map<String, Verdict> standing = new HashMap<>();
     private final List<Verdict> said = new ArrayList<>();
     private final Duration pollEvery;
-    private final WatchPlan plan;
+    private WatchPlan plan;
     private JudgePanel panel;
     private int saidBeforeRestart;
     private Instant now = BEGIN;
@@ -332,6 +333,15 @@ public final class Scene {
     /** A healthy cluster of so many members without rounds. */
     public static Scene cluster(int members) {
         return new Scene(members, false, Map.of());
+    }
+
+    /** Starts over with the conditions and rules of a built-in profile. */
+    public void useRulesOf(String profile) {
+        plan = WatchPlan.of(
+                plan.cluster(),
+                Set.of("committee"),
+                Profiles.load().profile(profile).thresholds());
+        panel = new JudgePanel(plan);
     }
 
     /** The member of this number, from 1. */

@@ -146,6 +146,7 @@ class ShownOnceTest {
     }
 
     private void databaseWasFull() {
+        scene.useRulesOf("etcd");
         scene.actor(2).says(Signal.DATABASE_QUOTA_BYTES, 2e9);
         scene.actor(2).says(Signal.DATABASE_BYTES, 2e9);
         scene.actor(2).says(Signal.DATABASE_WRITES, 1336);
