@@ -1,7 +1,10 @@
-# etcd, whose own metrics say directly what the judges ask.
+# etcd 3.4 to 3.6.
 
 extends: raft
 capabilities: [membership-list]
+# Declares the API probes, and falls back to metrics where they are unavailable.
+deriver: {name: etcd}
+java-rules: [io.quorumwatch.profile.etcd.AlarmRules]
 
 roles: {all: [member, learner], default: member, voters: [member], in-group: [member, learner]}
 poll-every: 1s
@@ -54,12 +57,40 @@ group-signals:
     - {metrics: [etcd_debugging_mvcc_db_total_size_in_bytes]}
   database-quota-bytes:
     - {metrics: [etcd_server_quota_backend_bytes]}
-  # Stands still while etcd refuses writes for want of space. What it refuses is counted too, on hundreds of lines a page.
+  database-used-bytes:
+    - {metrics: [etcd_mvcc_db_total_size_in_use_in_bytes]}
+  revision:
+    - {metrics: [etcd_debugging_mvcc_current_revision]}
+  defragmenting:
+    - {metrics: [etcd_disk_defrag_inflight]}
+  # Unary requests only: etcd counts a cancelled watch as Unavailable. The agent's own probes are excluded.
+  grpc-requests:
+    - metrics: [grpc_server_handled_total]
+      how: sum
+      labels: {grpc_type: unary}
+      not-labels: &probes {grpc_method: [MemberList, Status, Alarm]}
+  grpc-failures:
+    - metrics: [grpc_server_handled_total]
+      how: sum
+      labels:
+        grpc_type: unary
+        grpc_code: [Unknown, FailedPrecondition, ResourceExhausted, Internal, Unavailable, DataLoss, DeadlineExceeded]
+      not-labels: *probes
+    - {metrics: [grpc_server_handled_total], how: zero-when-present}
+  grpc-p99:
+    - {metrics: [grpc_server_handling_seconds], how: p99, labels: {grpc_type: unary}, not-labels: {grpc_method: Defragment}}
+  # Does not increase while an alarm is armed.
   database-writes:
     - {metrics: [etcd_mvcc_put_total]}
     - {metrics: [etcd_debugging_mvcc_put_total]}
 
 signals:
+  open-fds:
+    - {metrics: [process_open_fds]}
+  max-fds:
+    - {metrics: [process_max_fds]}
+  connection-headroom:
+    - {metrics: [process_open_fds, process_max_fds], how: derived}
   process-activity:
     - {metrics: [process_cpu_seconds_total]}
   start-time:
@@ -89,12 +120,75 @@ restart:
 
 conditions:
   commit-frozen: {warning: 30s}
-  # Its log is on disk, and outlasts a restart of all members.
-  history-lost: on
-  # What etcd tells of its disks, its network and its quota.
-  proposals-failing: on
-  fsync-slow: on
-  backend-commit-slow: on
-  peer-round-trip-slow: on
-  database-quota-low: on
-  database-full: on
+  # A deliberate restore looks the same and serves its clients.
+  history-lost: {availability: affected}
+  database-full:
+    availability: not_ready
+    summary: "etcd rejects writes: the database has reached its quota or the NOSPACE alarm is armed"
+    description: "Writes fail until the database is below its quota and the alarm is disarmed."
+  corruption-alarm: {availability: not_ready, summary: "etcd rejects writes: the CORRUPT alarm is armed"}
+  revision-diverged: {availability: not_ready}
+  no-serving-member: {availability: not_ready, clear-after: 5s}
+  apply-stalled: {availability: affected}
+
+# Thresholds and pending periods follow the etcd mixin, except for file descriptors.
+rules:
+  proposals-failing: {value: {rate: proposals-failed, window: 1m}, above: proposals-failed-per-second}
+  fsync-slow: {value: fsync-p99, above: fsync-seconds}
+  backend-commit-slow: {value: backend-commit-p99, above: backend-commit-seconds}
+  peer-round-trip-slow: {value: peer-round-trip-p99, above: peer-round-trip-seconds}
+  database-quota-low: {value: {ratio: [database-bytes, database-quota-bytes]}, above: database-share}
+  grpc-requests-failing:
+    concern: member
+    value: &failure-ratio {ratio: [{rate: grpc-failures, window: 5m}, {rate: grpc-requests, window: 5m}]}
+    above: 0.01
+    for: 10m
+    summary: "gRPC requests to {member} are failing"
+    description: &failure-text "The share of unary gRPC requests that failed with a server error in the last 5 minutes is above {threshold}."
+    remedy: &failure-remedy "Find the failing method and code in grpc_server_handled_total on {member}, then read its log for the error."
+  grpc-error-rate-high:
+    concern: member
+    value: *failure-ratio
+    above: 0.05
+    # Longer than the window, so that one burst of errors during an election cannot page.
+    for: {page: 6m}
+    summary: "many gRPC requests to {member} are failing"
+    description: *failure-text
+    remedy: *failure-remedy
+    explains: [grpc-requests-failing]
+  grpc-requests-slow:
+    concern: member
+    value: grpc-p99
+    above: 0.15
+    for: {page: 10m}
+    summary: "gRPC requests to {member} are slow"
+    description: "The 99th percentile latency of a unary gRPC method is above {threshold} seconds."
+    remedy: "Check disk latency and CPU on {host}, and search the etcd log for 'took too long' to find expensive requests."
+    blind-spot: "Start etcd with --metrics=extensive to export request latency."
+  database-growing:
+    concern: raft
+    value: {ratio: [{difference: [database-quota-bytes, database-bytes]}, {rate: database-bytes, window: 1h}]}
+    below: 4h
+    when: [{value: database-quota-bytes, above: 0}]
+    for: 10m
+    summary: "the database of {member} will reach its quota soon"
+    description: "At the growth rate of the last hour, the time until the quota is reached is below {threshold}."
+    remedy: "Check that compaction runs (--auto-compaction-retention) and find the client that writes most, or raise --quota-backend-bytes."
+  database-fragmented:
+    concern: raft
+    value: {ratio: [database-used-bytes, database-bytes]}
+    below: 0.5
+    when: [{value: database-used-bytes, above: 104857600}]
+    for: 10m
+    summary: "the database of {member} is fragmented"
+    description: "The share of the database file that is in use is below {threshold}. Unused pages count towards the quota."
+    remedy: "Run `etcdctl defrag` against {member}. It serves no requests meanwhile, so defragment one member at a time."
+  file-descriptors-low:
+    concern: member
+    value: {ratio: [open-fds, max-fds]}
+    above: 0.8
+    for: {warning: 5m, page: 15m}
+    summary: "{member} is running out of file descriptors"
+    description: "The share of the file descriptor limit that is in use is above {threshold}. etcd stops accepting clients 150 below the limit."
+    remedy: "Find the client that leaks connections with `ss -tn` on {host}, or raise LimitNOFILE for etcd."
+    explains: [connections-failing]

@@ -32,13 +32,14 @@ final class LossPart implements RaftRules.Part {
     private static final Duration SAID_FOR = Falls.MOST;
 
     private static final String INDEX_BEFORE = "commit_index_before";
+    private static final String IDENTITY_CHANGED = "identity_changed";
     private static final String MEMBERS = "members";
 
     /** Of those who have not reached it again. */
     private final Map<String, FormerIndex> former = new TreeMap<>();
 
     /** What a member had committed before its restart, and until when that is held against it. */
-    private record FormerIndex(double index, Instant until) {}
+    private record FormerIndex(double index, Instant until, boolean identityChanged) {}
 
     @Override
     public void change(WatchPlan changed, Set<String> members) {
@@ -49,7 +50,10 @@ final class LossPart implements RaftRules.Part {
     public void resume(Verdict before, Instant now) {
         Instant until = before.standsUntil(now.plus(SAID_FOR));
         if (HISTORY_LOST.isOf(before) && until != null) {
-            FormerIndex left = new FormerIndex(before.number(INDEX_BEFORE), until);
+            FormerIndex left = new FormerIndex(
+                    before.number(INDEX_BEFORE),
+                    until,
+                    Boolean.TRUE.equals(before.evidence().get(IDENTITY_CHANGED)));
             before.texts(MEMBERS).forEach(member -> former.put(member, left));
         }
     }
@@ -58,12 +62,11 @@ final class LossPart implements RaftRules.Part {
     public void read(ClusterView view, MemberView member, MemberReading reading) {
         Instant now = reading.answeredAt();
         MemberReading before = member.pageBefore();
-        if (reading.restarted()
-                && before != null
-                && before.signals().has(Signal.COMMIT_INDEX)
-                && Objects.equals(before.identity(), reading.identity())) {
+        if (reading.restarted() && before != null && before.signals().has(Signal.COMMIT_INDEX)) {
+            boolean identityChanged = !Objects.equals(before.identity(), reading.identity());
             former.putIfAbsent(
-                    member.name(), new FormerIndex(before.signals().get(Signal.COMMIT_INDEX), now.plus(SAID_FOR)));
+                    member.name(),
+                    new FormerIndex(before.signals().get(Signal.COMMIT_INDEX), now.plus(SAID_FOR), identityChanged));
         }
         FormerIndex had = former.get(member.name());
         if (had != null && (index(member) >= had.index() || now.isAfter(had.until()))) {
@@ -97,6 +100,7 @@ final class LossPart implements RaftRules.Part {
                 .with(MEMBERS, List.copyOf(former.keySet()))
                 .number("commit_index", index(leader))
                 .number(INDEX_BEFORE, had.index())
+                .with(IDENTITY_CHANGED, had.identityChanged())
                 .with(Figures.STANDS_UNTIL, had.until())
                 .get();
     }

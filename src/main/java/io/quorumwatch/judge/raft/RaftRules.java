@@ -27,7 +27,8 @@ public final class RaftRules implements Rules {
                 new DivergencePart(),
                 new LossPart(),
                 new StandstillPart(plan, commits),
-                new StoragePart(plan),
+                new ServingRules(),
+                new RevisionRules(),
                 new DurabilityPart(plan, commits));
     }
 

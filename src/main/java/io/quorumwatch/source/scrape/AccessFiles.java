@@ -37,9 +37,11 @@ final class AccessFiles {
         if (access.basicUser() == null) {
             return Future.succeededFuture(Optional.empty());
         }
-        Future<String> password =
-                access.basicPasswordFile() == null ? Future.succeededFuture("") : secret(access.basicPasswordFile());
-        return password.map(secret -> Optional.of("Basic " + base64(access.basicUser() + ":" + secret)));
+        return password(access).map(secret -> Optional.of("Basic " + base64(access.basicUser() + ":" + secret)));
+    }
+
+    Future<String> password(Access access) {
+        return access.basicPasswordFile() == null ? Future.succeededFuture("") : secret(access.basicPasswordFile());
     }
 
     /** How the member's certificate is verified, and which one of ours it is shown. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.AgentClock;
@@ -9,6 +10,7 @@ import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.Message;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +39,7 @@ final class ClusterScraper extends VerticleBase {
 
     /** What exists between start and stop. */
     private record Running(
-            Connector connector, IntakePools.Kind pages, MemberClient.Factory clients, PollLoop loop, Alarm deadline) {}
+            Connector connector, IntakePools.Kind pages, WatchedMember.Shared shared, PollLoop loop, Alarm deadline) {}
 
     ClusterScraper(
             ClusterConfig cluster, ReadingOutlet outlet, IntakePools pools, ScrapeSettings settings, AgentClock clock) {
@@ -53,12 +55,22 @@ final class ClusterScraper extends VerticleBase {
         Connector connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
         IntakePools.Kind pages = IntakePools.Kind.of(outlet.reader());
         MemberClient.Factory clients = MemberClient.factory(connector, pools.join(pages), clock);
-        addMembers(clients);
         Timers timers = Timers.of(vertx);
+        MemberProber.Settings probes =
+                MemberProber.Settings.of(cluster, outlet.reader().probes(), connector, timers);
+        WatchedMember.Shared shared =
+                new WatchedMember.Shared(clients, probes, cluster.pollEvery(), this::lookAgain, this::watchDeadlines);
+        addMembers(shared);
         PollLoop loop = new PollLoop(timers, clock, cluster.pollEvery(), this::tick);
-        running = new Running(connector, pages, clients, loop, new Alarm(timers, clock, this::endOverdueLooks));
+        running = new Running(connector, pages, shared, loop, new Alarm(timers, clock, this::endOverdueLooks));
         loop.start(PollLoop.phaseOf(cluster.name(), cluster.pollEvery()), STEP);
-        return Future.succeededFuture();
+        return vertx.eventBus()
+                .localConsumer(Addresses.refresh(cluster.name()), this::refresh)
+                .completion();
+    }
+
+    private void refresh(Message<Object> request) {
+        Future.join(members.stream().map(WatchedMember::refresh).toList()).onComplete(done -> request.reply(null));
     }
 
     /**
@@ -84,14 +96,14 @@ final class ClusterScraper extends VerticleBase {
         members.removeIf(member -> {
             boolean leaves = !changed.members().contains(member.config());
             if (leaves) {
-                member.client().stop();
+                member.stop();
             }
             return leaves;
         });
-        addMembers(present.clients());
+        addMembers(present.shared());
     }
 
-    private void addMembers(MemberClient.Factory clients) {
+    private void addMembers(WatchedMember.Shared shared) {
         for (MemberConfig member : cluster.members()) {
             boolean known =
                     members.stream().anyMatch(watched -> watched.config().equals(member));
@@ -103,10 +115,9 @@ final class ClusterScraper extends VerticleBase {
                         target,
                         outlet.reader().inquiry(member),
                         cluster.scrapeTimeout(),
-                        clients,
+                        shared,
                         clock,
-                        outlet,
-                        this::lookAgain));
+                        outlet));
             }
         }
     }
@@ -119,7 +130,7 @@ final class ClusterScraper extends VerticleBase {
         }
         stopping.loop().stop();
         stopping.deadline().cancel();
-        members.forEach(member -> member.client().stop());
+        members.forEach(WatchedMember::stop);
         pools.leave(stopping.pages());
         return stopping.connector().close();
     }

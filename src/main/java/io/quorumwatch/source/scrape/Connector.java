@@ -98,7 +98,13 @@ final class Connector {
         // connection itself; the one that we have only passes requests on to it.
         HttpConnection itself = connection.exceptionHandler(ignored -> {});
         TcpKeepAlive.enable(itself);
+        TlsSessions.preventResumption(itself);
         return new Opened(connection, request, BodyTap.of(itself));
+    }
+
+    /** Reads the member's basic authentication password. */
+    Future<String> password(Target target) {
+        return access.password(target.access());
     }
 
     /** Closes every connection. */

@@ -4,6 +4,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.config.Urls;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.http.HttpHeaders;
@@ -45,11 +46,12 @@ record LookError(ScrapeFailure reason, @Nullable String text) {
         String status = "status " + response.statusCode();
         String elsewhere = response.getHeader(HttpHeaders.LOCATION);
         if (reason == ScrapeFailure.REDIRECT && elsewhere != null) {
-            return new LookError(reason, status + " to " + elsewhere);
+            return new LookError(reason, status + " to " + Urls.redact(elsewhere));
         }
         // What servers in Go say to whoever does not speak TLS with them.
         return new LookError(
-                reason, response.statusCode() == 400 && mayWantTls ? status + "; does it want https?" : status);
+                reason,
+                response.statusCode() == 400 && mayWantTls ? status + "; the member may require https" : status);
     }
 
     /**
@@ -90,7 +92,7 @@ record LookError(ScrapeFailure reason, @Nullable String text) {
     static LookError whileReading(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof TooLongFrameException) {
-                return new LookError(ScrapeFailure.TOO_LARGE, "the head of the answer");
+                return new LookError(ScrapeFailure.TOO_LARGE, "response headers");
             }
             if (isTls(cause)) {
                 return tls(thrown);
@@ -99,7 +101,7 @@ record LookError(ScrapeFailure reason, @Nullable String text) {
                 return of(ScrapeFailure.CLOSED);
             }
         }
-        return new LookError(ScrapeFailure.BAD_BODY, "the answer is no HTTP");
+        return new LookError(ScrapeFailure.BAD_BODY, "the response is not HTTP");
     }
 
     private static LookError tls(Throwable thrown) {

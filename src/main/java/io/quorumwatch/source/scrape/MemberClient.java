@@ -199,12 +199,12 @@ final class MemberClient {
     /** Who has never answered, and closes each connection that it takes, may wait for a handshake. */
     private LookError unanswered(LookError error) {
         return error.reason() == ScrapeFailure.CLOSED && mayWantTls()
-                ? new LookError(ScrapeFailure.CLOSED, "it has never answered; does it want https?")
+                ? new LookError(ScrapeFailure.CLOSED, "closed without a response; the member may require https")
                 : error;
     }
 
     /** What happens to a request after its answer has begun reaches the look through the answer; unheard, Vert.x logs it as an error. */
-    private static Future<HttpClientResponse> send(HttpClientRequest request, @Nullable String question) {
+    static Future<HttpClientResponse> send(HttpClientRequest request, @Nullable String question) {
         HttpClientRequest heard = request.exceptionHandler(ignored -> {});
         return question == null ? heard.send() : heard.send(question);
     }

@@ -82,15 +82,17 @@ public final class MemberScraper extends VerticleBase {
     }
 
     private Future<Void> change(List<ClusterConfig> wanted) {
+        Map<String, ClusterConfig> byName = new HashMap<>();
+        wanted.forEach(cluster -> byName.put(cluster.name(), cluster));
         List<Future<Void>> leaving = new ArrayList<>();
         for (Deployed present : List.copyOf(deployed.values())) {
-            ClusterConfig next = wanted.stream()
-                    .filter(present::onlyMembersDiffer)
-                    .findFirst()
-                    .orElse(null);
-            if (next == null) {
+            ClusterConfig next = byName.get(present.cluster().name());
+            if (present.cluster().equals(next)) {
+                continue;
+            }
+            if (next == null || !present.onlyMembersDiffer(next)) {
                 leaving.add(remove(present));
-            } else if (!next.equals(present.cluster())) {
+            } else {
                 deployed.put(next.name(), new Deployed(next, present.scraper(), present.deployment()));
                 leaving.add(present.scraper().change(next));
             }

@@ -1,6 +1,7 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
 import java.net.URI;
 
 /**
@@ -35,6 +36,17 @@ record Target(
         String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
         String serverName = access.serverName();
         return new Target(bare, port, tls, path(metrics), authority, serverName == null ? bare : serverName, access);
+    }
+
+    /** The path with its last segment replaced. The query is kept, because a proxy may route or authorize by it. */
+    String sibling(String segment) {
+        int query = path.contains("?") ? path.indexOf('?') : path.length();
+        return path.substring(0, path.lastIndexOf('/', Math.max(0, query - 2)) + 1) + segment + path.substring(query);
+    }
+
+    /** Removes the secret parts of this address from a server's text. */
+    String scrub(String text) {
+        return Urls.scrub(text, URI.create("http://" + authority + path));
     }
 
     private static String path(URI metrics) {

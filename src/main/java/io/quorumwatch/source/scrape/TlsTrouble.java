@@ -42,25 +42,25 @@ public final class TlsTrouble {
 
     private static @Nullable String known(Throwable cause) {
         if (cause instanceof CertificateExpiredException) {
-            return "its certificate has run out" + date(cause);
+            return "its certificate has expired" + date(cause);
         }
         if (cause instanceof CertificateNotYetValidException) {
             return "its certificate is not valid yet" + date(cause);
         }
         if (cause instanceof CertPathBuilderException) {
-            return "its certificate is not signed by anybody known here";
+            return "its certificate is not signed by a trusted authority";
         }
         if (cause instanceof NotSslRecordException || says(cause, "Unsupported or unrecognized SSL message")) {
-            return "it does not speak TLS";
+            return "the server does not use TLS";
         }
         if (cause instanceof SslHandshakeTimeoutException) {
-            return "no handshake within the deadline";
+            return "the handshake timed out";
         }
         if (cause instanceof ClosedChannelException || says(cause, "Connection closed while SSL/TLS handshake")) {
             return "it closed the connection during the handshake";
         }
         if (cause instanceof CertificateException && says(cause, " matching ")) {
-            return "its certificate is made out to another name: " + bounded(cause.getMessage());
+            return "its certificate does not match the host name: " + bounded(cause.getMessage());
         }
         return cause instanceof SSLException ? alert(cause) : null;
     }
@@ -71,9 +71,9 @@ public final class TlsTrouble {
         if (!alert.find()) {
             return null;
         }
-        String said = "it refuses the handshake: " + alert.group(1);
+        String said = "the server rejected the handshake: " + alert.group(1);
         return ASKS_WHO_WE_ARE.contains(alert.group(1))
-                ? said + " (it wants a certificate of ours that it trusts: cert-file)"
+                ? said + " (it requires a trusted client certificate; set cert-file)"
                 : said;
     }
 

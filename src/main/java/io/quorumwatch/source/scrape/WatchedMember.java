@@ -5,6 +5,9 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchedMember implements MemberClient.Listener {
 
+    /** Up to this poll interval, a changed probe result waits for the next tick. */
+    private static final Duration SHORT_POLL = Duration.ofSeconds(2);
+
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+
     private final MemberConfig member;
     private final String watched;
     private final Duration timeout;
@@ -23,28 +31,53 @@ final class WatchedMember implements MemberClient.Listener {
     private final ExtraLooks extraLooks = new ExtraLooks();
     private final AgentClock clock;
     private final ReadingOutlet outlet;
-    private final Consumer<WatchedMember> news;
+    private final Shared shared;
+    private final MemberProber prober;
+    private final Alarm retry;
+    private boolean started;
+
+    /** Taken before the scrape, so that a reading's metrics are never older than its probe. */
+    private @Nullable ProbeResult probeAtStart;
+
+    private @Nullable MemberReading latest;
+
+    /** Completed by the next scrape that starts. */
+    private @Nullable Promise<Void> requested;
+
+    /** Completed by the scrape that is running. */
+    private @Nullable Promise<Void> running;
 
     /**
-     * @param news told when this member closed a connection and that is worth looking again
+     * What the members of one cluster share.
+     *
+     * @param onClose called when a member closed a connection unexpectedly
+     * @param onScrape called when a scrape has started between ticks, so that its deadline is enforced
      */
+    record Shared(
+            MemberClient.Factory clients,
+            MemberProber.Settings probes,
+            Duration pollEvery,
+            Consumer<WatchedMember> onClose,
+            Runnable onScrape) {}
+
     WatchedMember(
             String watched,
             MemberConfig member,
             Target target,
             @Nullable Inquiry inquiry,
             Duration timeout,
-            MemberClient.Factory clients,
+            Shared shared,
             AgentClock clock,
-            ReadingOutlet outlet,
-            Consumer<WatchedMember> news) {
+            ReadingOutlet outlet) {
         this.watched = watched;
         this.member = member;
         this.timeout = timeout;
         this.clock = clock;
         this.outlet = outlet;
-        this.news = news;
-        this.client = clients.client(target, inquiry, this);
+        this.shared = shared;
+        this.client = shared.clients().client(target, inquiry, this);
+        this.prober = new MemberProber(shared.probes(), target, clock, this::onProbeChanged);
+        this.retry = new Alarm(shared.probes().timers(), clock, this::startRequested);
     }
 
     MemberConfig config() {
@@ -57,20 +90,92 @@ final class WatchedMember implements MemberClient.Listener {
 
     /** The look that is due; left out while the last one is still running. */
     void look() {
-        client.look(timeout, false);
+        if (started || !prober.addsInformation()) {
+            start(false);
+        } else {
+            // The first reading includes a probe: otherwise a cluster with an armed alarm would start out as ready.
+            prober.probeSoon().onSuccess(probed -> {
+                if (latest == null) {
+                    start(false);
+                    shared.onScrape().run();
+                }
+            });
+        }
+        started = true;
+    }
+
+    /** Probes and then scrapes. A member that times out is skipped, because extra scrapes would crowd out those that count as failures. */
+    Future<Void> refresh() {
+        return timesOut() ? Future.succeededFuture() : prober.probeSoon().compose(probed -> scrapeSoon());
+    }
+
+    void stop() {
+        client.stop();
+        prober.stop();
+        retry.cancel();
+        complete(running);
+        complete(requested);
+    }
+
+    private boolean timesOut() {
+        return latest != null && latest.failure() == ScrapeFailure.TIMEOUT;
+    }
+
+    private void onProbeChanged() {
+        if (latest != null && shared.pollEvery().compareTo(SHORT_POLL) > 0) {
+            var unused = scrapeSoon();
+        }
+    }
+
+    private Future<Void> scrapeSoon() {
+        if (timesOut()) {
+            return Future.succeededFuture();
+        }
+        if (requested == null) {
+            requested = Promise.promise();
+            retry.setIn(Duration.ZERO);
+        }
+        return requested.future();
+    }
+
+    private void startRequested() {
+        lookAgain();
+        shared.onScrape().run();
+        if (requested != null) {
+            retry.setIn(RETRY_DELAY);
+        }
+    }
+
+    private void start(boolean extra) {
+        if (client.timeLeft() == null) {
+            running = requested;
+            requested = null;
+            retry.cancel();
+            probeAtStart = prober.latest();
+            client.look(timeout, extra);
+        }
+    }
+
+    private static void complete(@Nullable Promise<Void> promise) {
+        if (promise != null) {
+            promise.tryComplete();
+        }
     }
 
     /** A look out of turn, at most one each second. */
     void lookAgain() {
         if (client.timeLeft() == null && extraLooks.take(clock.nanos())) {
-            client.look(timeout, true);
+            start(true);
         }
     }
 
     @Override
     public void ended(LookProgress progress, @Nullable LookError error, Page page) {
-        Look look = progress.look(watched, member, clock.wall(), error, page);
+        Look look = progress.look(watched, member, clock.wall(), error, page).withProbe(probeAtStart);
         MemberReading reading = outlet.pass(look, progress.arrivedBytes(), progress.took(clock.nanos()));
+        latest = reading;
+        prober.onScrape(look.failure(), reading.restarted());
+        complete(running);
         habit.looked(look.failure(), reading.restarted());
         if (look.failure() == ScrapeFailure.CLOSED && !progress.extra()) {
             closedUnexpectedly();
@@ -80,7 +185,7 @@ final class WatchedMember implements MemberClient.Listener {
     @Override
     public void closedUnexpectedly() {
         if (habit.noteClose()) {
-            news.accept(this);
+            shared.onClose().accept(this);
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.quorumwatch.judge.raft;
 
 import static io.quorumwatch.catalogue.Condition.DATABASE_FULL;
-import static io.quorumwatch.catalogue.Condition.DATABASE_QUOTA_LOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
@@ -9,6 +8,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.judge.Scene;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A database that nears its quota can wait for ten minutes; one that has reached it refuses every write. */
@@ -19,14 +19,15 @@ class DatabaseQuotaTest {
     private final Scene scene = Scene.cluster(3);
     private int applied = 328;
 
-    @Test
-    void aDatabaseThatNearsItsQuotaIsToldAfterTenMinutesAndIsNotFull() {
-        databaseHolds(0.97 * QUOTA);
-        scene.run(590);
-        scene.expect(DATABASE_QUOTA_LOW, "server-2", VerdictState.PENDING);
+    @BeforeEach
+    void useEtcdRules() {
+        scene.useRulesOf("etcd");
+    }
 
+    @Test
+    void aDatabaseThatNearsItsQuotaIsNotFull() {
+        databaseHolds(0.97 * QUOTA);
         scene.run(15);
-        scene.expectFiring(DATABASE_QUOTA_LOW, "server-2", Severity.PAGE);
         scene.expect(DATABASE_FULL, "server-2", VerdictState.OK);
     }
 
@@ -185,7 +186,6 @@ class DatabaseQuotaTest {
         scene.actor(2).says(Signal.DATABASE_WRITES, 1336);
         apply(10, 10);
         scene.expect(DATABASE_FULL, "server-2", VerdictState.OK);
-        scene.expect(DATABASE_QUOTA_LOW, "server-2", VerdictState.OK);
     }
 
     @Test

@@ -69,12 +69,13 @@ class HistoryLostTest {
     }
 
     @Test
-    void otherMembersAtTheSameAddressesHaveLostNothing() {
+    void aRestoreThatChangesMemberIdsLosesHistory() {
         for (int member = 1; member <= 3; member++) {
             scene.actor(member).isKnownAs("other-" + member);
         }
         comeBackWith(8, 1, 2, 3);
-        staysQuiet();
+        scene.expectFiring(HISTORY_LOST, Severity.WARNING);
+        assertThat(scene.verdict(HISTORY_LOST).evidence()).containsEntry("identity_changed", true);
     }
 
     @Test

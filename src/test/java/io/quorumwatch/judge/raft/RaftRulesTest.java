@@ -2,17 +2,13 @@ package io.quorumwatch.judge.raft;
 
 import static io.quorumwatch.catalogue.Condition.CATCH_UP_STUCK;
 import static io.quorumwatch.catalogue.Condition.COMMIT_FROZEN;
-import static io.quorumwatch.catalogue.Condition.DATABASE_QUOTA_LOW;
-import static io.quorumwatch.catalogue.Condition.FSYNC_SLOW;
 import static io.quorumwatch.catalogue.Condition.HISTORY_DIVERGING;
 import static io.quorumwatch.catalogue.Condition.HISTORY_REWRITTEN;
 import static io.quorumwatch.catalogue.Condition.MEMBER_LAGGING;
-import static io.quorumwatch.catalogue.Condition.PROPOSALS_FAILING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.judge.Scene;
@@ -515,37 +511,5 @@ class RaftRulesTest {
         idle.all(actor -> actor.commits(0));
         idle.run(300);
         assertThat(idle.everFired()).isEmpty();
-    }
-
-    @Test
-    void diskNetworkAndQuotaAreJudgedWhereTheyAreExported() {
-        scene.actor(2).says(Signal.FSYNC_P99, 0.8);
-        scene.actor(2).says(Signal.DATABASE_BYTES, 97);
-        scene.actor(2).says(Signal.DATABASE_QUOTA_BYTES, 100);
-        scene.run(605);
-        scene.expectFiring(FSYNC_SLOW, "server-2", Severity.WARNING);
-        scene.expectFiring(DATABASE_QUOTA_LOW, "server-2", Severity.PAGE);
-        scene.expectUnknown(FSYNC_SLOW, "server-1", "no-signal");
-    }
-
-    /** A percentile is that of the time between two pages. */
-    @Test
-    void aFirstPageWithoutPercentilesIsNoBlindSpot() {
-        scene.run(1);
-        scene.expectUnknown(FSYNC_SLOW, "server-1", "needs-time");
-        scene.run(5);
-        scene.expectUnknown(FSYNC_SLOW, "server-1", "no-signal");
-        scene.actor(1).restarts();
-        scene.run(1);
-        scene.expectUnknown(FSYNC_SLOW, "server-1", "needs-time");
-    }
-
-    @Test
-    void proposalsThatFailNowAndThenAreNothing() {
-        scene.actor(1).says(Signal.PROPOSALS_FAILED, 0);
-        scene.run(10);
-        scene.actor(1).says(Signal.PROPOSALS_FAILED, 100);
-        scene.run(1000);
-        scene.expect(PROPOSALS_FAILING, "server-1", VerdictState.OK);
     }
 }

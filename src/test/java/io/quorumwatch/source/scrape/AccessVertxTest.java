@@ -78,7 +78,7 @@ class AccessVertxTest {
         Look look = lookWith(vertx, tlsMember(vertx), "https", trusting(AUTHORITY, null, false));
         assertThat(look.failure()).isEqualTo(ScrapeFailure.TLS);
         assertThat(look.error())
-                .startsWith("its certificate is made out to another name: ")
+                .startsWith("its certificate does not match the host name: ")
                 .contains("127.0.0.1");
     }
 
@@ -86,7 +86,7 @@ class AccessVertxTest {
     void aCertificateThatTheSystemDoesNotKnowIsNot(Vertx vertx) throws Exception {
         Look look = lookWith(vertx, tlsMember(vertx), "https", trusting(null, "member.test", false));
         assertThat(look.failure()).isEqualTo(ScrapeFailure.TLS);
-        assertThat(look.error()).isEqualTo("its certificate is not signed by anybody known here");
+        assertThat(look.error()).isEqualTo("its certificate is not signed by a trusted authority");
     }
 
     @Test
@@ -96,7 +96,7 @@ class AccessVertxTest {
         Look look = lookWith(vertx, member, "https", trusting(authority, "member.test", false));
         assertThat(look.failure()).isEqualTo(ScrapeFailure.TLS);
         assertThat(look.error())
-                .startsWith("its certificate has run out (NotAfter: ")
+                .startsWith("its certificate has expired (NotAfter: ")
                 .contains("2021");
     }
 
@@ -117,7 +117,7 @@ class AccessVertxTest {
     void aMemberThatAsksForACertificateOfOursFailsWithTlsWithoutOne(Vertx vertx) throws Exception {
         Look look = lookWith(vertx, askingWhoWeAre(vertx), "https", trusting(AUTHORITY, "member.test", false));
         assertThat(look.failure()).isEqualTo(ScrapeFailure.TLS);
-        assertThat(look.error()).contains("it wants a certificate of ours that it trusts");
+        assertThat(look.error()).contains("it requires a trusted client certificate");
     }
 
     @Test
@@ -151,7 +151,7 @@ class AccessVertxTest {
         plain.greets("HTTP/1.1 400 Bad Request\r\n\r\n");
         Look look = lookWith(vertx, plain, "https", trusting(null, null, true));
         assertThat(look.failure()).isEqualTo(ScrapeFailure.TLS);
-        assertThat(look.error()).isEqualTo("it does not speak TLS");
+        assertThat(look.error()).isEqualTo("the server does not use TLS");
     }
 
     @Test
@@ -159,7 +159,7 @@ class AccessVertxTest {
         FakeMember mute = FakeMember.start(vertx, FakeAnswer.silence().thenClose());
         Look look = lookWith(vertx, mute, "http", Access.PLAIN);
         assertThat(look.failure()).isEqualTo(ScrapeFailure.CLOSED);
-        assertThat(look.error()).isEqualTo("it has never answered; does it want https?");
+        assertThat(look.error()).isEqualTo("closed without a response; the member may require https");
     }
 
     @Test

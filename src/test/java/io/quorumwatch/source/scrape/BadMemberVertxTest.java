@@ -240,7 +240,7 @@ class BadMemberVertxTest {
 
         assertThat(List.of(scrape.nextLook(look -> true), scrape.nextLook(look -> true)))
                 .extracting(Look::error)
-                .containsExactlyInAnyOrder("status 301 to /metrics/", "status 400; does it want https?");
+                .containsExactlyInAnyOrder("status 301 to /metrics/", "status 400; the member may require https");
     }
 
     @Test

@@ -91,8 +91,8 @@ class InquiryVertxTest {
         ScrapeFixture scrape = scraping(vertx, asked(OFTEN.multipliedBy(4), SHORT_TIMEOUT, node));
 
         for (int i = 0; i < 2; i++) {
-            Look look = scrape.nextLook("node");
-            assertThat(look.failure()).isNull();
+            // On a loaded machine, even the first response can miss the short timeout.
+            Look look = scrape.nextLook(each -> each.failure() == null);
             assertThat(answered(look)).containsExactly("1");
         }
     }

@@ -1,4 +1,4 @@
-package io.quorumwatch.judge.raft;
+package io.quorumwatch.profile.etcd;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
@@ -65,6 +65,11 @@ final class FullDatabases {
         String name = member.name();
         Signals signals = reading.signals();
         noteWrites(name, member.pageBefore(), reading);
+        if (reading.status().alarms() != null && reading.status().alarms().isEmpty()) {
+            // A probe found no alarm, so the absence of writes only means that the cluster is idle.
+            withoutWrite.remove(name);
+            writtenAt.put(name, signals.get(Signal.APPLIED_INDEX));
+        }
         if (!reading.extra()) {
             if (isAtQuota(signals) || takesNothing(name, signals)) {
                 fullLooks.merge(name, 1, Integer::sum);

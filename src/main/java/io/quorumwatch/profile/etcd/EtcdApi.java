@@ -1,0 +1,62 @@
+package io.quorumwatch.profile.etcd;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.source.scrape.ProbePlan;
+import io.quorumwatch.source.scrape.ProbePlan.Request;
+import io.quorumwatch.source.scrape.ProbeResult.Response;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The requests that the agent sends to etcd's HTTP API. None of them changes keys, members or alarms. */
+final class EtcdApi implements ProbePlan.Login {
+
+    /** Needs neither the gateway nor Raft, so it tests the new connection and nothing else. */
+    private static final Request VERSION = new Request("version", "version", null);
+
+    static final Request MEMBERS = new Request("members", "v3/cluster/member/list", "{}");
+    static final Request HEALTH = new Request("health", "health", null);
+    static final Request STATUS = new Request("status", "v3/maintenance/status", "{}");
+
+    /** Goes through the Raft log, which also exposes a stalled apply loop on an idle cluster. */
+    static final Request ALARMS = new Request("alarms", "v3/maintenance/alarm", "{\"action\":\"GET\"}");
+
+    /** Requests that block without a quorum come after the member list. */
+    static final ProbePlan PLAN = new ProbePlan(List.of(VERSION, MEMBERS, HEALTH, STATUS, ALARMS), new EtcdApi());
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern TOKEN_ERROR =
+            Pattern.compile("invalid auth token|user name is empty|revision of auth store is old");
+
+    private EtcdApi() {}
+
+    /** Returns a missing node unless the response has a JSON body. */
+    static JsonNode parse(@Nullable Response response) {
+        try {
+            return response == null ? JSON.missingNode() : JSON.readTree(response.body());
+        } catch (JacksonException malformed) {
+            return JSON.missingNode();
+        }
+    }
+
+    @Override
+    public boolean isRequiredBy(Response response) {
+        return response.status() != 200 && TOKEN_ERROR.matcher(response.body()).find();
+    }
+
+    @Override
+    public Request request(String user, String password) {
+        String body = JSON.createObjectNode()
+                .put("name", user)
+                .put("password", password)
+                .toString();
+        return new Request("login", "v3/auth/authenticate", body);
+    }
+
+    @Override
+    public @Nullable String token(Response response) {
+        return parse(response).path("token").textValue();
+    }
+}

@@ -1,0 +1,70 @@
+package io.quorumwatch.profile.etcd;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.reading.Deriver;
+import io.quorumwatch.profile.reading.PageIndex;
+import io.quorumwatch.profile.reading.Scope;
+import io.quorumwatch.source.exposition.Sample;
+import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.ProbePlan;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Declares etcd's probes and adds membership, alarms and health to the readings of one cluster. */
+public final class EtcdDeriver implements Deriver {
+
+    /** Metric families that are read in addition to those in the profile. */
+    public static final List<String> FAMILIES = List.of(
+            AlarmInference.GAUGE,
+            AlarmInference.REQUESTS,
+            AlarmInference.APPLIES,
+            KnownMembers.SEND_FAILURES,
+            EtcdMember.VERSION);
+
+    /** etcd limits each client listener to the file descriptor limit minus this reserve. */
+    private static final int RESERVED_DESCRIPTORS = 150;
+
+    /** About the fewest descriptors that a member uses for files and listeners; they come out of the reserve. */
+    private static final int INTERNAL_DESCRIPTORS = 10;
+
+    private final Map<String, EtcdMember> members = new HashMap<>();
+    private final boolean probesEnabled;
+
+    public EtcdDeriver(ClusterConfig cluster) {
+        probesEnabled = cluster.options().probeEvery() != null;
+    }
+
+    @Override
+    public ProbePlan probes() {
+        return EtcdApi.PLAN;
+    }
+
+    @Override
+    public Derivation derive(Look look, PageIndex page, boolean restarted) {
+        double clients = value(page, "process_open_fds") - INTERNAL_DESCRIPTORS;
+        Signals.Builder signals = new Signals.Builder();
+        signals.set(Signal.CONNECTION_HEADROOM, value(page, "process_max_fds") - RESERVED_DESCRIPTORS - clients);
+        return new Derivation(Scope.ALL, signals.build(), null, null);
+    }
+
+    @Override
+    public MemberReading enrich(MemberReading reading, Look look, PageIndex page) {
+        return members.computeIfAbsent(reading.member(), name -> new EtcdMember(probesEnabled))
+                .enrich(reading, look.probe(), page);
+    }
+
+    @Override
+    public void keepOnly(Set<String> names) {
+        members.keySet().retainAll(names);
+    }
+
+    private static double value(PageIndex page, String name) {
+        List<Sample> samples = page.samples(name);
+        return samples.size() == 1 ? samples.get(0).value() : Double.NaN;
+    }
+}

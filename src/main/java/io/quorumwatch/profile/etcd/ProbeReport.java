@@ -1,0 +1,137 @@
+package io.quorumwatch.profile.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.quorumwatch.bus.MemberStatus.Alarm;
+import io.quorumwatch.bus.MemberStatus.AlarmType;
+import io.quorumwatch.bus.MemberStatus.Peer;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.source.scrape.ProbeResult;
+import io.quorumwatch.source.scrape.ProbeResult.Response;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What etcd's responses to one probe say. Null means unknown.
+ *
+ * @param unavailable why the member list cannot be read, unless the reason is a temporary outage
+ */
+record ProbeReport(
+        @Nullable Boolean healthy,
+        @Nullable String clusterId,
+        @Nullable Boolean learner,
+        @Nullable List<Peer> members,
+        @Nullable List<Alarm> alarms,
+        @Nullable String unavailable) {
+
+    static final ProbeReport NONE = new ProbeReport(null, null, null, null, null, null);
+
+    /** By etcd's names. */
+    static final Map<String, AlarmType> ALARM_TYPES =
+            Map.of("NOSPACE", AlarmType.NO_SPACE, "CORRUPT", AlarmType.CORRUPT);
+
+    /** Matches {@code memberID:12 alarm:NOSPACE} in a status and {@code ALARM NOSPACE} in a health response. */
+    private static final Pattern ALARM_TEXT = Pattern.compile("(?:memberID:(\\d+)\\s+)?(?:alarm:|ALARM )(\\w+)");
+
+    static ProbeReport of(ProbeResult probe) {
+        Response listResponse = probe.responses().get(EtcdApi.MEMBERS.name());
+        Response healthResponse = probe.responses().get(EtcdApi.HEALTH.name());
+        JsonNode list = gatewayResult(listResponse);
+        JsonNode status = gatewayResult(probe.responses().get(EtcdApi.STATUS.name()));
+        JsonNode alarmList = gatewayResult(probe.responses().get(EtcdApi.ALARMS.name()));
+        JsonNode health = EtcdApi.parse(healthResponse);
+        List<Peer> members = members(list);
+        Boolean learner = learner(status, listResponse);
+        return new ProbeReport(
+                healthy(healthResponse, health),
+                id((status.isObject() ? status : list)
+                        .path("header")
+                        .path("cluster_id")
+                        .asText()),
+                learner,
+                members,
+                alarms(alarmList, status, health),
+                members != null || Boolean.TRUE.equals(learner) ? null : unavailable(listResponse));
+    }
+
+    /** The gateway omits empty fields, so only the header distinguishes an empty result from another server's JSON. */
+    private static JsonNode gatewayResult(@Nullable Response response) {
+        JsonNode json = EtcdApi.parse(response);
+        return response != null && response.status() == 200 && json.has("header") ? json : MissingNode.getInstance();
+    }
+
+    private static @Nullable Boolean healthy(@Nullable Response response, JsonNode health) {
+        if (response != null && response.failure() == ScrapeFailure.TIMEOUT) {
+            return false;
+        }
+        return health.has("health") ? health.path("health").asBoolean() : null;
+    }
+
+    private static @Nullable Boolean learner(JsonNode status, @Nullable Response list) {
+        if (list != null && list.status() != 200 && list.body().contains("not supported for learner")) {
+            return true;
+        }
+        return status.isObject() ? status.path("isLearner").asBoolean() : null;
+    }
+
+    private static @Nullable List<Peer> members(JsonNode list) {
+        List<Peer> members = new ArrayList<>();
+        for (JsonNode member : list.path("members")) {
+            String id = id(member.path("ID").asText());
+            if (id == null) {
+                return null;
+            }
+            members.add(new Peer(
+                    id, member.path("name").asText(), member.path("isLearner").asBoolean()));
+        }
+        return members.isEmpty() ? null : List.copyOf(members);
+    }
+
+    private static @Nullable List<Alarm> alarms(JsonNode list, JsonNode status, JsonNode health) {
+        List<Alarm> alarms = new ArrayList<>();
+        if (list.isObject()) {
+            list.path("alarms")
+                    .forEach(alarm -> add(
+                            alarms,
+                            alarm.path("alarm").asText(),
+                            alarm.path("memberID").asText()));
+            return List.copyOf(alarms);
+        }
+        JsonNode errors = status.isObject() ? status.path("errors") : health.path("reason");
+        ALARM_TEXT.matcher(errors.toString()).results().forEach(match -> add(alarms, match.group(2), match.group(1)));
+        return status.isObject() || health.path("health").asBoolean() || !alarms.isEmpty() ? List.copyOf(alarms) : null;
+    }
+
+    private static void add(List<Alarm> alarms, String name, @Nullable String memberId) {
+        AlarmType type = ALARM_TYPES.get(name);
+        if (type != null) {
+            alarms.add(new Alarm(type, memberId == null ? null : id(memberId), false));
+        }
+    }
+
+    private static @Nullable String unavailable(@Nullable Response list) {
+        if (list == null) {
+            return null;
+        }
+        String problem = list.failure() == null
+                ? "HTTP " + list.status()
+                : list.failure().word();
+        String fix = switch (list.status()) {
+            case 400, 401, 403 -> "Give the member credentials that may list members and alarms.";
+            default -> "Scrape a client URL with the gRPC gateway enabled instead of a metrics-only port.";
+        };
+        return "etcd's member list is unavailable (" + problem + "), so voters and alarms may be missed. " + fix;
+    }
+
+    /** Converts a decimal id of the gateway to the hexadecimal form that metrics and etcdctl use. */
+    private static @Nullable String id(String decimal) {
+        try {
+            return Long.toHexString(Long.parseUnsignedLong(decimal));
+        } catch (NumberFormatException notAnId) {
+            return null;
+        }
+    }
+}

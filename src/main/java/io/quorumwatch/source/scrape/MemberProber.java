@@ -1,0 +1,170 @@
+package io.quorumwatch.source.scrape;
+
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Schedules the probes of one member, one at a time, while its scrapes succeed. Used from one event loop only. */
+final class MemberProber {
+
+    /** A health check may need a consensus round, which takes longer than a scrape. */
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(3);
+
+    /** A failure is checked again this soon, so that a single one does not outlast a condition's pending period. */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
+    private static final Duration MIN_SPACING = Duration.ofSeconds(1);
+    private static final int SERVICE_UNAVAILABLE = 503;
+
+    /** What the probers of one cluster share. */
+    record Settings(Connector connector, ProbePlan plan, Duration interval, Duration timeout, Timers timers) {
+
+        static Settings of(ClusterConfig cluster, ProbePlan plan, Connector connector, Timers timers) {
+            Duration timeout = Collections.max(List.of(MIN_TIMEOUT, cluster.scrapeTimeout()));
+            Duration interval = cluster.options().probeEvery();
+            return interval == null || plan.requests().isEmpty()
+                    ? new Settings(
+                            connector,
+                            ProbePlan.CONNECTION_ONLY,
+                            cluster.options().reconnectEvery(),
+                            timeout,
+                            timers)
+                    : new Settings(connector, plan, interval, timeout, timers);
+        }
+    }
+
+    private final Settings settings;
+    private final Target target;
+    private final AgentClock clock;
+    private final Runnable onChange;
+    private final Probe.Session session = new Probe.Session();
+
+    /** The deadline of the running probe, or else the start of the next. */
+    private final Alarm timer;
+
+    private @Nullable Probe running;
+    private @Nullable Promise<Void> requested;
+    private @Nullable ProbeResult latest;
+    private long startedNanos;
+    private boolean suspended;
+    private boolean stopped;
+
+    /** {@code onChange} runs when probes start or stop failing, and for the first result after an outage. */
+    MemberProber(Settings settings, Target target, AgentClock clock, Runnable onChange) {
+        this.settings = settings;
+        this.target = target;
+        this.clock = clock;
+        this.onChange = onChange;
+        this.timer = new Alarm(settings.timers(), clock, this::onTimer);
+        this.startedNanos = clock.nanos() - MIN_SPACING.toNanos();
+        timer.setIn(settings.interval());
+    }
+
+    @Nullable
+    ProbeResult latest() {
+        return latest;
+    }
+
+    /** Whether a probe shows more than the first scrape on a new connection does. */
+    boolean addsInformation() {
+        return target.tls() || !settings.plan().requests().isEmpty();
+    }
+
+    /** Completes when a probe that starts after this call has ended. Concurrent callers share it. */
+    Future<Void> probeSoon() {
+        Promise<Void> promise = requested == null ? Promise.promise() : requested;
+        requested = promise;
+        scheduleNext();
+        return promise.future();
+    }
+
+    /** Suspends periodic probes while scrapes fail: each of those already opens a new connection. */
+    void onScrape(@Nullable ScrapeFailure failure, boolean restarted) {
+        boolean recovered = failure == null && (suspended || restarted);
+        suspended = failure != null;
+        if (restarted || failure == ScrapeFailure.REFUSED) {
+            latest = null;
+        } else if (suspended && latest != null && latest.connection().failure() != null) {
+            latest = null;
+        }
+        if (recovered && addsInformation()) {
+            var unused = probeSoon();
+        }
+    }
+
+    void stop() {
+        stopped = true;
+        timer.cancel();
+        if (running != null) {
+            running.abort();
+        }
+        if (requested != null) {
+            requested.tryComplete();
+        }
+    }
+
+    private void onTimer() {
+        if (running != null) {
+            running.abort();
+        } else if (suspended && requested == null) {
+            scheduleNext();
+        } else {
+            start();
+        }
+    }
+
+    private void start() {
+        Promise<Void> waiting = requested;
+        requested = null;
+        startedNanos = clock.nanos();
+        timer.setIn(settings.timeout());
+        running = new Probe(settings.connector(), target, settings.plan(), session, clock.wall());
+        var unused = running.run().onSuccess(result -> {
+            running = null;
+            store(result);
+            scheduleNext();
+            if (waiting != null) {
+                waiting.complete();
+            }
+        });
+    }
+
+    private void store(ProbeResult result) {
+        if (suspended && result.connection().failure() != null) {
+            return;
+        }
+        boolean changed = failed(result) != failed(latest) || (latest == null && addsInformation());
+        latest = result;
+        if (changed) {
+            onChange.run();
+        }
+    }
+
+    private void scheduleNext() {
+        if (stopped || running != null) {
+            return;
+        }
+        if (requested != null) {
+            timer.setIn(MIN_SPACING.minusNanos(clock.nanos() - startedNanos));
+        } else {
+            timer.setIn(
+                    failed(latest) ? Collections.min(List.of(RETRY_DELAY, settings.interval())) : settings.interval());
+        }
+    }
+
+    private static boolean failed(@Nullable ProbeResult result) {
+        return result != null
+                && (result.connection().failure() != null
+                        || result.responses().values().stream()
+                                .anyMatch(response -> response.failure() == ScrapeFailure.TIMEOUT
+                                        || response.status() == SERVICE_UNAVAILABLE));
+    }
+}

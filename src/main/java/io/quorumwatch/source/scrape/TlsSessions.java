@@ -1,0 +1,49 @@
+package io.quorumwatch.source.scrape;
+
+import io.vertx.core.http.HttpConnection;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the certificate that a member presents now. */
+final class TlsSessions {
+
+    private TlsSessions() {}
+
+    /**
+     * A resumed session skips the certificate exchange, which would hide both expiry and renewal. The JDK cannot disable resumption for
+     * one client, so cached sessions get the shortest lifetime instead.
+     */
+    static void preventResumption(HttpConnection connection) {
+        SSLSession session = connection.sslSession();
+        if (session != null && session.getSessionContext() != null) {
+            session.getSessionContext().setSessionTimeout(1);
+        }
+    }
+
+    /**
+     * Returns the earliest expiry in the member's chain, or null without TLS. Issuer certificates that have already expired are ignored:
+     * the handshake succeeded without them.
+     */
+    static @Nullable Instant certificateExpiry(HttpConnection connection, Instant now) {
+        SSLSession session = connection.sslSession();
+        if (session == null) {
+            return null;
+        }
+        try {
+            Instant earliest = null;
+            for (Certificate certificate : session.getPeerCertificates()) {
+                Instant expiry = ((X509Certificate) certificate).getNotAfter().toInstant();
+                if (earliest == null || (expiry.isBefore(earliest) && expiry.isAfter(now))) {
+                    earliest = expiry;
+                }
+            }
+            return earliest;
+        } catch (SSLPeerUnverifiedException noCertificate) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.profile.etcd;
+
+import org.jspecify.annotations.NullMarked;
