@@ -250,7 +250,8 @@ public enum Condition implements ConditionSpec {
     WATCHER_PAUSED(Concern.WATCHER, AT_ONCE, null, "the agent was paused or its clock jumped", "Agent"),
     JOURNAL_UNWRITABLE(Concern.WATCHER, AT_ONCE, null, "the agent cannot write its journal", "Agent"),
     NOTIFIER_FAILING(Concern.WATCHER, AT_ONCE, null, "notification delivery is failing", "Agent"),
-    CONFIG_RELOAD_FAILED(Concern.WATCHER, AT_ONCE, null, "the configuration reload failed", "Agent");
+    CONFIG_RELOAD_FAILED(Concern.WATCHER, AT_ONCE, null, "the configuration reload failed", "Agent"),
+    MEMBER_LIMIT_EXCEEDED(Concern.WATCHER, AT_ONCE, null, "members beyond the limit are not monitored", "Agent");
 
     private static final Map<String, Condition> BY_KEY = new HashMap<>();
 
@@ -333,7 +334,8 @@ public enum Condition implements ConditionSpec {
     @Override
     public boolean aboutTheAgent() {
         return switch (this) {
-            case WATCHER_PAUSED, JOURNAL_UNWRITABLE, NOTIFIER_FAILING, CONFIG_RELOAD_FAILED -> true;
+            case WATCHER_PAUSED, JOURNAL_UNWRITABLE, NOTIFIER_FAILING, CONFIG_RELOAD_FAILED, MEMBER_LIMIT_EXCEEDED ->
+                true;
             default -> false;
         };
     }

@@ -216,6 +216,9 @@ public final class Explanation {
             case NOTIFIER_FAILING ->
                 "Several consecutive attempts to reach an Alertmanager or webhook have failed. /health "
                         + "shows the receiver and the error.";
+            case MEMBER_LIMIT_EXCEEDED ->
+                "More members are configured or discovered than agent.max-members allows. /health/agent/members "
+                        + "names the affected clusters. Raise the limit and reload, or move clusters to another agent.";
             case CONFIG_RELOAD_FAILED ->
                 "The new configuration is invalid, so the previous one is still in use. Run quorumwatch "
                         + "check to see the file and line.";

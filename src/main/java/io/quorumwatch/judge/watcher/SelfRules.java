@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 final class SelfRules implements Rules {
 
     private static final Set<Condition> ATTEMPTS =
-            EnumSet.of(CONFIG_RELOAD_FAILED, JOURNAL_UNWRITABLE, NOTIFIER_FAILING);
+            EnumSet.of(CONFIG_RELOAD_FAILED, JOURNAL_UNWRITABLE, NOTIFIER_FAILING, Condition.MEMBER_LIMIT_EXCEEDED);
 
     private AgentDoubt doubt = AgentDoubt.NONE;
     private final Map<Condition, Failure> failures = new EnumMap<>(Condition.class);
