@@ -7,16 +7,15 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.Explanation;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * An alert as Alertmanager knows them. There is one for each audience that an incident concerns: who renews tickets is not who is on call.
@@ -29,16 +28,16 @@ import java.util.TreeMap;
 record Alert(SortedMap<String, String> labels, SortedMap<String, String> annotations, Instant startsAt) {
 
     /** The alerts of all that fires at present and is more than declared work; none when nothing does. */
-    static List<Alert> of(Incident incident) {
-        Map<Audience, Severity> loudest = new EnumMap<>(Audience.class);
-        for (IncidentCondition each : incident.conditions()) {
-            Condition condition = Condition.ofKey(each.condition());
-            if (each.unplanned() && condition != null) {
-                loudest.merge(condition.audience(), severity(each), Alert::louder);
-            }
-        }
+    static List<Alert> of(Incident incident, ConditionLookup lookup) {
+        Map<Audience, List<IncidentCondition>> byAudience = new EnumMap<>(Audience.class);
+        incident.conditions().stream()
+                .filter(IncidentCondition::unplanned)
+                .sorted(Comparator.comparing(Alert::severity).reversed())
+                .forEach(each -> byAudience
+                        .computeIfAbsent(lookup.audience(each), audience -> new ArrayList<>())
+                        .add(each));
         List<Alert> alerts = new ArrayList<>();
-        loudest.forEach((audience, severity) -> alerts.add(of(incident, audience, severity)));
+        byAudience.forEach((audience, conditions) -> alerts.add(of(incident, audience, conditions, lookup)));
         return alerts;
     }
 
@@ -48,44 +47,28 @@ record Alert(SortedMap<String, String> labels, SortedMap<String, String> annotat
         return quiet ? Severity.WARNING : condition.severity();
     }
 
-    private static Severity louder(Severity one, Severity other) {
-        return one.compareTo(other) >= 0 ? one : other;
-    }
-
-    private static Alert of(Incident incident, Audience audience, Severity severity) {
+    /** Describes only the audience's own conditions, of which the first is the most severe. */
+    private static Alert of(
+            Incident incident, Audience audience, List<IncidentCondition> conditions, ConditionLookup lookup) {
+        IncidentCondition first = conditions.get(0);
         SortedMap<String, String> labels = new TreeMap<>();
         labels.put("alertname", Notifier.ALERT_NAME);
         labels.put("watched", incident.watched());
-        labels.put("severity", severity.word());
+        labels.put("severity", severity(first).word());
         labels.put("audience", audience.word());
-        RankedCause cause = incident.firstCause();
+        RankedCause cause = incident.causeOf(first);
         SortedMap<String, String> annotations = new TreeMap<>();
-        annotations.put("summary", incident.watched() + ": " + String.join(", ", findings(incident)));
-        annotations.put("description", meaning(incident));
+        annotations.put(
+                "summary",
+                incident.watched() + ": "
+                        + conditions.stream().map(lookup::summary).collect(Collectors.joining("; ")));
+        annotations.put("description", lookup.description(first));
         annotations.put("cause", cause(cause));
         annotations.put("evidence", String.join("; ", cause.supporting()));
         annotations.put("next", cause.next());
         annotations.put("incident", incident.id());
         annotations.values().removeIf(String::isEmpty);
         return new Alert(labels, annotations, incident.openedAt());
-    }
-
-    private static List<String> findings(Incident incident) {
-        return incident.conditions().stream()
-                .filter(IncidentCondition::unplanned)
-                .map(each -> each.subject() == null ? each.condition() : each.condition() + " of " + each.subject())
-                .toList();
-    }
-
-    /** What the loudest condition means, in full sentences. */
-    private static String meaning(Incident incident) {
-        return incident.conditions().stream()
-                .filter(IncidentCondition::unplanned)
-                .map(each -> Condition.ofKey(each.condition()))
-                .filter(Objects::nonNull)
-                .map(Explanation::of)
-                .findFirst()
-                .orElse("");
     }
 
     private static String cause(RankedCause cause) {

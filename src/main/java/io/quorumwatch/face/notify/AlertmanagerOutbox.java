@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +47,15 @@ final class AlertmanagerOutbox implements Outbox {
     private long edition;
     private long toldEdition;
     private Instant repeatAt = Instant.MIN;
+    private final Function<String, ConditionLookup> conditions;
+
+    AlertmanagerOutbox(Function<String, ConditionLookup> conditions) {
+        this.conditions = conditions;
+    }
 
     @Override
     public void hear(Incident incident) {
-        List<Alert> now = incident.resolved() ? List.of() : Alert.of(incident);
+        List<Alert> now = incident.resolved() ? List.of() : Alert.of(incident, conditions.apply(incident.watched()));
         boolean calms = incident.conditions().stream().noneMatch(IncidentCondition::firing);
         if (calms && !incident.resolved()) {
             return; // It may not be over.

@@ -3,6 +3,7 @@ package io.quorumwatch.face.notify;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.AgentConfig.Webhook;
 import io.quorumwatch.desk.journal.Remembered;
@@ -18,6 +19,7 @@ import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +30,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the receivers of the configuration of each incident, each of them by itself: one that is slow or gone keeps no other waiting. */
@@ -66,6 +69,7 @@ public final class Notifier extends VerticleBase {
     private final Map<Courier.Receiver, String> failing = new HashMap<>();
     private final Map<String, Incident> open = new LinkedHashMap<>();
     private Untold untold = Untold.NOTHING;
+    private volatile Map<String, WatchPlan> plans = Map.of();
     private NotifySettings settings;
     private Map<Courier.Receiver, String> names = Map.of();
     private @Nullable HttpClient client;
@@ -140,6 +144,11 @@ public final class Notifier extends VerticleBase {
         });
     }
 
+    /** Sets the clusters whose profiles and thresholds describe alerts. May be called from any thread. */
+    public void watch(Collection<WatchPlan> watched) {
+        plans = watched.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan));
+    }
+
     private void hear(Incident incident) {
         if (incident.resolved()) {
             open.remove(incident.id());
@@ -185,10 +194,12 @@ public final class Notifier extends VerticleBase {
         return courier;
     }
 
-    private static Map<Courier.Receiver, Outbox> receivers(NotifySettings settings) {
+    private Map<Courier.Receiver, Outbox> receivers(NotifySettings settings) {
         Map<Courier.Receiver, Outbox> receivers = new LinkedHashMap<>();
         for (String base : settings.alertmanagers()) {
-            receivers.put(Courier.Receiver.alertmanager(base), new AlertmanagerOutbox());
+            receivers.put(
+                    Courier.Receiver.alertmanager(base),
+                    new AlertmanagerOutbox(cluster -> new ConditionLookup(plans.get(cluster))));
         }
         for (Webhook webhook : settings.webhooks()) {
             receivers.put(Courier.Receiver.webhook(webhook), new WebhookOutbox());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class AlertmanagerOutboxTest {
 
-    private final AlertmanagerOutbox outbox = new AlertmanagerOutbox();
+    private final AlertmanagerOutbox outbox = new AlertmanagerOutbox(cluster -> new ConditionLookup(null));
 
     private static Instant after(int seconds) {
         return START.plusSeconds(seconds);
