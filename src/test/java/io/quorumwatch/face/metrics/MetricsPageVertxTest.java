@@ -11,6 +11,8 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.testing.OnLoop;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Context;
@@ -24,6 +26,7 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.WebSocketClient;
 import io.vertx.ext.web.Router;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -170,6 +173,30 @@ class MetricsPageVertxTest {
         assertThat(within(second.page(MetricsFormat.TEXT, false)).toString())
                 .contains("watcher-2")
                 .doesNotContain("watcher-1");
+    }
+
+    @Test
+    void metersThatStartAtZeroAreTheOnesThatVertxUpdates() throws TimeoutException {
+        assertThat(registry.scrape())
+                .contains(
+                        "\nvertx_http_server_active_ws_connections 0.0",
+                        "\nvertx_eventbus_sent_total{side=\"local\"} 0.0");
+        HttpServer server =
+                within(vertx.createHttpServer().webSocketHandler(socket -> {}).listen(0, "127.0.0.1"));
+        WebSocketClient sockets = vertx.createWebSocketClient();
+
+        assertThat(within(sockets.connect(server.actualPort(), "127.0.0.1", "/")))
+                .isNotNull();
+        vertx.eventBus().send("unused", "");
+
+        Eventually.passes(
+                "both are counted",
+                Waiting.LIMIT,
+                () -> assertThat(registry.scrape())
+                        .contains(
+                                "\nvertx_http_server_active_ws_connections 1.0",
+                                "\nvertx_eventbus_sent_total{side=\"local\"} 1.0"));
+        assertThat(within(sockets.close())).isNull();
     }
 
     @Test
