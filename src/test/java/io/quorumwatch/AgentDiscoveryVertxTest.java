@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
@@ -204,5 +206,34 @@ class AgentDiscoveryVertxTest {
                 "Basic " + Base64.getEncoder().encodeToString((USER + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
         assertThat(agent.get("/metrics").statusCode()).isEqualTo(401);
         assertThat(agent.get("/metrics", "Authorization", basic).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void membersBeyondTheLimitAreRefusedWithAConditionUntilItIsRaised() throws Exception {
+        names(0, 1);
+        start("");
+        AgentConfig limited = agent.config(discovered("")).withAgent(new AgentSettings("test", null, 2));
+        assertThat(agent.agent().reload(limited).await(Waiting.SECONDS, TimeUnit.SECONDS))
+                .isNull();
+
+        names(0, 1, 2);
+
+        assertThat(eventually("/health", body -> body.contains("member-limit-exceeded")))
+                .contains("agent.max-members is 2; not monitoring 1 of 3 members, in kv");
+        assertThat(
+                        eventually(
+                                "/metrics",
+                                page -> page.contains("member_up{member=\"m1\",watched=\"kv\"} 1")
+                                        && page.contains(
+                                                "firing{condition=\"member-limit-exceeded\",severity=\"warning\",watched=\"agent\"} 1")))
+                .doesNotContain("member=\"m2\"");
+        assertThat(agent.members.get(2).connections()).isZero();
+
+        agent.reload(discovered(""));
+
+        assertThat(eventually("/api/v1/clusters/kv", body -> hasMembers(body, "m0", "m1", "m2")))
+                .isNotEmpty();
+        assertThat(eventually("/health", body -> !body.contains("member-limit-exceeded")))
+                .isNotEmpty();
     }
 }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.testing.process.MetricsPage;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,11 +76,10 @@ class ReloadVertxTest {
     }
 
     private double looks() throws Exception {
-        return agent.get("/metrics")
-                .body()
-                .lines()
-                .filter(line -> line.startsWith("quorumwatch_scrapes_total{watched=\"kv\""))
-                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        return MetricsPage.parse(agent.get("/metrics").body(), "quorumwatch_scrapes_total")
+                .series("quorumwatch_scrapes_total", Map.of("watched", "kv"))
+                .stream()
+                .mapToDouble(MetricsPage.Series::value)
                 .sum();
     }
 

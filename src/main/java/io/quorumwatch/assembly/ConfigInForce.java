@@ -3,11 +3,15 @@ package io.quorumwatch.assembly;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.desk.journal.Remembered;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +31,11 @@ public final class ConfigInForce {
     private AgentConfig asked;
     private AgentConfig found;
     private boolean heapSmall;
+    private Map<String, ClusterConfig> monitored = Map.of();
+    private @Nullable String limitProblem;
+
+    /** The latest configuration that waits to be applied. It replaces any earlier one, so the queue holds at most one. */
+    private @Nullable AgentConfig queued;
 
     /** The changes that are under way; each waits for the one before. */
     private Future<Void> applied = Future.succeededFuture();
@@ -60,7 +69,7 @@ public final class ConfigInForce {
     /** Lets the desks expect what was found, before anybody judges or looks. */
     public Future<Void> expect(AgentConfig first) {
         found = first;
-        return desks.watch(first);
+        return desks.watch(MemberLimit.admit(first, monitored).config());
     }
 
     /** Says once that the heap is too small for that many, whether they were configured or found. */
@@ -83,17 +92,41 @@ public final class ConfigInForce {
 
     /** Applies what {@link #expect} was told of, and goes on where an agent before this one stopped. */
     public Future<Void> begin(Remembered left) {
-        return apply(found, () -> Future.succeededFuture(left));
+        applied = watch(admit(found), left);
+        return applied;
     }
 
     /** Applies this configuration when the changes before it are done. Not before the first one has begun. */
     public Future<Void> apply(AgentConfig next) {
-        return apply(next, desks::present);
+        boolean scheduled = queued != null;
+        queued = next;
+        if (!scheduled) {
+            applied = applied.transform(before -> applyQueued());
+        }
+        return applied;
     }
 
-    private Future<Void> apply(AgentConfig next, Supplier<Future<Remembered>> known) {
-        applied = applied.transform(before -> known.get()).compose(left -> watch(next, left));
-        return applied;
+    private Future<Void> applyQueued() {
+        AgentConfig next = admit(Objects.requireNonNull(queued));
+        queued = null;
+        Set<String> changed = next.clusters().stream()
+                .filter(cluster -> !cluster.equals(monitored.get(cluster.name())))
+                .map(ClusterConfig::name)
+                .collect(Collectors.toSet());
+        return desks.present(changed).compose(left -> watch(next, left));
+    }
+
+    private AgentConfig admit(AgentConfig wanted) {
+        MemberLimit.Admission admission = MemberLimit.admit(wanted, monitored);
+        String problem = admission.problem();
+        if (problem == null) {
+            desks.memberLimit().works();
+        } else if (!problem.equals(limitProblem)) {
+            logger.atWarn().addKeyValue("error", problem).log("member_limit_exceeded");
+            desks.memberLimit().fails(problem);
+        }
+        limitProblem = problem;
+        return admission.config();
     }
 
     /** Done when all changes so far are. */
@@ -106,6 +139,7 @@ public final class ConfigInForce {
      */
     private Future<Void> watch(AgentConfig next, Remembered left) {
         found = next;
+        monitored = next.clusters().stream().collect(Collectors.toMap(ClusterConfig::name, cluster -> cluster));
         warnOfHeap(next.memberCount());
         List<WatchPlan> present = plans.of(next.clusters());
         Map<String, List<Verdict>> standing = left.standing(present);

@@ -25,6 +25,7 @@ import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,7 @@ public final class Desks {
     private final IncidentDesk incidents;
     private final JournalNews journalNews;
     private final ReloadNews reloads;
+    private final OwnPart memberLimit;
     private final Journal journal;
     private final MetricsBinder metrics;
     private final Notifier notifier;
@@ -61,11 +63,7 @@ public final class Desks {
         snapshot = new HealthSnapshot(clock.wall());
         health = new HealthAggregator(new AgentIdentity(id, Version.TEXT, clock.wall()), snapshot, clock);
         clusters = new ClusterDesk(clusterSnapshots, clock);
-        metrics = new MetricsBinder(
-                new MetricsLedger(Version.TEXT, id, clock.wall()),
-                plans.forMetrics(plans.of(config.clusters())),
-                registry,
-                clock);
+        metrics = new MetricsBinder(new MetricsLedger(Version.TEXT, id, clock.wall()), List.of(), registry, clock);
         journalNews = new JournalNews(metrics, new OwnPart("journal", Condition.JOURNAL_UNWRITABLE, health, self));
         journal = new Journal(config.agent().journalDirectory(), id, journalNews, clock);
         notifier = new Notifier(
@@ -74,6 +72,7 @@ public final class Desks {
                 journal::keep,
                 clock);
         reloads = new ReloadNews(metrics, new OwnPart("config", Condition.CONFIG_RELOAD_FAILED, health, self));
+        memberLimit = new OwnPart("members", Condition.MEMBER_LIMIT_EXCEEDED, health, self);
         incidents = new IncidentDesk(board, journal::keep, clock);
         log = new EventLog(names(config));
     }
@@ -102,13 +101,16 @@ public final class Desks {
     }
 
     /** What is known of the present clusters, for those who judge them by other rules from now on. */
-    Future<Remembered> present() {
-        return incidents.memories().map(clusters -> new Remembered(clock.wall(), clusters, List.of(), Untold.NOTHING));
+    Future<Remembered> present(Set<String> names) {
+        return incidents
+                .memories(names)
+                .map(clusters -> new Remembered(clock.wall(), clusters, List.of(), Untold.NOTHING));
     }
 
     /** Listens to these clusters from now on. */
     Future<Void> watch(AgentConfig config) {
         List<WatchPlan> watched = plans.of(config.clusters());
+        notifier.watch(watched);
         return Future.join(
                         health.watch(WatchPlans.forHealth(watched)),
                         clusters.watch(watched),
@@ -121,6 +123,10 @@ public final class Desks {
     private static List<String> names(AgentConfig config) {
         return Stream.concat(config.clusters().stream().map(ClusterConfig::name), Stream.of(ClusterConfig.AGENT))
                 .toList();
+    }
+
+    OwnPart memberLimit() {
+        return memberLimit;
     }
 
     public HealthSnapshot snapshot() {

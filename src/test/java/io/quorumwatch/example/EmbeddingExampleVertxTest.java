@@ -1,0 +1,88 @@
+package io.quorumwatch.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorumwatch.Agent;
+import io.quorumwatch.Agents;
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.testing.FakeAnswer;
+import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the examples of the manual's embedding page. */
+@Timeout(Waiting.SECONDS)
+@ExtendWith(VertxExtension.class)
+class EmbeddingExampleVertxTest {
+
+    private Path configFile;
+
+    @BeforeEach
+    void startMember(Vertx vertx, @TempDir Path directory) throws Exception {
+        FakeMember member = FakeMember.start(
+                vertx,
+                FakeAnswer.page(
+                        "etcd_server_has_leader 1\netcd_server_is_leader 1\netcd_server_proposals_committed_total 1\n"));
+        configFile = Files.writeString(directory.resolve("quorumwatch.yaml"), """
+                agent: {journal-directory: none}
+                http: {listen: none}
+                clusters: [{name: kv, profile: etcd, poll-every: 500ms, members: [{metrics: "%s"}]}]
+                """.formatted(member.metrics()));
+    }
+
+    @Test
+    void deploysInThreeLines() throws Exception {
+        Vertx vertx = Vertx.vertx();
+        Agent agent = Agents.fromFile(configFile);
+        vertx.deployVerticle(agent).await();
+
+        try {
+            assertThat(vertx.deploymentIDs()).contains(agent.deploymentID());
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    @Test
+    void acceptsWorkOnceTheClusterServes(Vertx vertx) throws Exception {
+        AtomicBoolean acceptWork = new AtomicBoolean();
+        PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
+        vertx.eventBus().<HealthReport>localConsumer(Addresses.HEALTH, message -> {
+            acceptWork.set(message.body().status().healthy());
+        });
+        Agent agent = Agents.fromFile(configFile, registry);
+        vertx.deployVerticle(agent).await();
+
+        Eventually.passes(
+                "work is accepted", Waiting.LIMIT, () -> assertThat(acceptWork).isTrue());
+        assertThat(registry.scrape()).contains("quorumwatch_info");
+    }
+
+    @Test
+    void everyJavaBlockOfThePageIsInThisFile() throws IOException {
+        String source =
+                Files.readString(Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
+        Matcher blocks =
+                Pattern.compile("(?s)```java\\R(.*?)```").matcher(Files.readString(Path.of("src/docs/embedding.md")));
+
+        assertThat(blocks.results())
+                .isNotEmpty()
+                .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
+    }
+}
