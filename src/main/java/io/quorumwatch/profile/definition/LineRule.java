@@ -14,9 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param target how the target must begin; null for any
  * @param notTargets how the target must not begin
  * @param name the name of the event, see {@link io.quorumwatch.bus.LogEvent#name()}
+ * @param levels the log levels that match, in upper case; empty for any
  */
 public record LineRule(
-        EventKind kind, By by, String words, @Nullable String target, List<String> notTargets, String name) {
+        EventKind kind,
+        By by,
+        String words,
+        @Nullable String target,
+        List<String> notTargets,
+        String name,
+        List<String> levels) {
 
     /** Messages and fields are looked up by so many first characters. */
     public static final int SHORTEST = 4;
@@ -28,15 +35,18 @@ public record LineRule(
         /** Anywhere in the text, values included; as the end of a longer word or in a field's name they do not count. */
         CONTAINS,
         /** As the name of a field of a line that has no message; in text formats, of its first field. */
-        FIELD
+        FIELD,
+        /** Anywhere in the message as whole words, but not in its fields and not after a negation. */
+        PHRASE
     }
 
     /** A rule for a built-in kind of event. */
     public LineRule(EventKind kind, By by, String words, @Nullable String target, List<String> notTargets) {
-        this(kind, by, words, target, notTargets, kind.word());
+        this(kind, by, words, target, notTargets, kind.word(), List.of());
     }
 
     public LineRule {
         notTargets = List.copyOf(notTargets);
+        levels = List.copyOf(levels);
     }
 }

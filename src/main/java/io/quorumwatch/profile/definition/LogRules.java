@@ -55,12 +55,12 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields) {
     }
 
     private static LineRule rule(String name, ProfileNode entry) {
-        entry.allowOnly("message", "contains", "field", "target", "not-targets");
+        entry.allowOnly("message", "phrase", "contains", "field", "target", "not-targets", "levels");
         List<LineRule.By> matchers = Arrays.stream(LineRule.By.values())
                 .filter(by -> entry.has(by.word()))
                 .toList();
         if (matchers.size() != 1) {
-            throw entry.invalid("exactly one of message, contains and field");
+            throw entry.invalid("exactly one of message, phrase, contains and field");
         }
         LineRule.By by = matchers.get(0);
         ProfileNode phrase = entry.get(by.word());
@@ -73,6 +73,15 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields) {
                 phrase.text(),
                 entry.get("target").optionalText(),
                 entry.get("not-targets").texts(),
-                name);
+                name,
+                levels(entry.get("levels")));
+    }
+
+    private static List<String> levels(ProfileNode node) {
+        List<String> known = List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR");
+        if (!known.containsAll(node.texts())) {
+            throw node.invalid("any of " + String.join(", ", known));
+        }
+        return node.texts();
     }
 }
