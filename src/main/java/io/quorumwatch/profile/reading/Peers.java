@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** The peers that one member's pages have named since its process began, and whether the link to each is up. */
-final class Peers {
+public final class Peers {
 
     /** Peers that are followed for each member; a committee is an order of magnitude smaller. */
     static final int MOST_PEERS = 64;
@@ -66,7 +66,7 @@ final class Peers {
     }
 
     /** One spelling for an identity: some print it whole, some short, some short with dots behind. */
-    static String canonical(String identity) {
+    public static String canonical(String identity) {
         String bare = identity;
         while (bare.endsWith(".") || bare.endsWith("…")) {
             bare = bare.substring(0, bare.length() - 1);
