@@ -1,7 +1,7 @@
-# Netsy, an etcd-compatible store without Raft: an Elector chooses one Primary, which takes all writes, streams them to Replicas and
-# puts them into object storage. The addresses are those of the health port (8080), which asks for no certificate.
+# Netsy is an etcd-compatible store without Raft. An Elector chooses one Primary, which accepts all writes, streams them to the Replicas
+# and flushes them to object storage. Scrape the health port (8080); it needs no client certificate.
 #
-# Series of a role are there only while the role is, and some gauges are written only with a write: facts/netsy-zksync.md B.3.
+# Role-specific series exist only while the node has the role, and counters with labels appear with their first increment.
 
 extends: raft
 terminology: {member: node, leader: Primary, follower: Replica, link: replication stream, index: committed revision}
@@ -10,19 +10,20 @@ roles: {all: [node], default: node, voters: [node], in-group: [node]}
 poll-every: 1s
 
 parameters:
-  # So long the Elector waits for a Primary that is gone before it chooses another one.
+  # How long the Elector waits for the previous Primary before it elects another.
   election-timeout: {type: duration, default: 5s}
-  # How the cluster is called in the label cluster_id; what most nodes say when absent.
+  # The expected cluster_id label. Default: the value that most nodes report.
   cluster-id: {type: text}
-  # Nodes that there are to be; those that are configured when absent.
+  # The expected number of nodes. Default: the number of configured nodes.
   committee-size: {type: number}
 
 deriver: {name: netsy}
+java-rules: [io.quorumwatch.profile.netsy.ReplicaGapRules]
 
 group-signals:
   leads:
     - {metrics: [netsy_state_primary], labels: {state: active}}
-  # Who has the Primary's stream hears it; while the Elector looks for a Primary nobody does, whoever cannot be seen.
+  # 1 on nodes with a replication stream; 0 on all nodes while the Elector is running elections.
   hears-leader:
     - {metrics: [netsy_state_primary, netsy_primary_replication_streams, netsy_elector_primary_elections_total], how: derived}
   elections:
@@ -30,11 +31,10 @@ group-signals:
     - {metrics: [netsy_state_elector], how: zero-when-present}
   elector:
     - {metrics: [netsy_state_elector], labels: {state: leader}}
-  # One that is loading has not joined.
+  # 0 while loading.
   in-group:
-    - {metrics: [netsy_state_health], labels: {state: healthy}, zero-is-absent: true}
-    - {metrics: [netsy_state_health], labels: {state: degraded}}
-  # Where the Primary is told to wait for no Replica, they have no say in what is written.
+    - {metrics: [netsy_state_health], how: derived}
+  # With quorum writes disabled, Replicas do not count towards a majority.
   learner:
     - {metrics: [netsy_info], how: derived}
   degraded:
@@ -42,24 +42,64 @@ group-signals:
   changes-lead:
     - {metrics: [netsy_state_primary], labels: {state: starting}, zero-is-absent: true}
     - {metrics: [netsy_state_primary], labels: {state: draining}}
-  # Two nodes are bonded when both have what the Primary streams.
+  # Two nodes count as connected when both are the Primary or have a stream from it.
   bonds:
     - {metrics: [netsy_primary_replication_streams, netsy_state_primary], how: derived}
   # netsy_latest_revision is written by the Primary only, and stays 0 elsewhere.
   commit-index:
     - {metrics: [netsy_committed_revision], zero-is-absent: true}
-  # A node that was told not to wait for Replicas lacks nothing when it does not.
+  # The sync path is expected when quorum writes are disabled.
   quorum-writes:
     - {metrics: [netsy_info], labels: {quorum_config: disabled}, how: present, zero-is-absent: true, by-one-member: true}
     - {metrics: [netsy_primary_write_path], labels: {path: quorum}, by-one-member: true}
   storage-delay:
     - {metrics: [netsy_primary_chunk_buffer_age_seconds], by-one-member: true}
+  # A new Elector reports 0 until it has loaded the member list.
   servers-registered:
-    - {metrics: [netsy_elector_registered_nodes], by-one-member: true}
-  # There is no series before the first error.
+    - {metrics: [netsy_elector_registered_nodes], zero-is-absent: true, by-one-member: true}
+  # Writes that a Replica forwards to the Primary count only as proxy requests.
   proposals-failed:
-    - {metrics: [netsy_client_requests_total], labels: {result: error}, how: sum}
-    - {metrics: [netsy_state_health], how: zero-when-present}
+    - {metrics: &requests [netsy_client_requests_total, netsy_replica_proxy_requests_total], labels: {result: error}, how: sum}
+    - &zero {metrics: [netsy_state_health], how: zero-when-present}
+  requests: [{metrics: *requests, how: sum}, *zero]
+  proxy-errors: [{metrics: [netsy_replica_proxy_requests_total], labels: {result: error}, how: sum}, *zero]
+  request-seconds: [{metrics: [netsy_client_request_duration_seconds_sum, netsy_replica_proxy_request_duration_seconds_sum], how: sum}, *zero]
+  storage-retries: [{metrics: [netsy_retries_total], labels: {operation: object_storage_write}}, *zero]
+  peer-retries: [{metrics: [netsy_retries_total], labels: {operation: [heartbeat_send, receipt_send]}, how: sum}, *zero]
+  registration-retries: [{metrics: [netsy_retries_total], labels: {operation: node_registration}}, *zero]
+  registration-seconds: [{metrics: [netsy_node_registration_duration_seconds_sum], how: sum}, *zero]
+  registration-completed: [{metrics: [netsy_loading_stage_duration_seconds_count], labels: {stage: registration, result: success}, how: present}]
+  database-rebuilds: [{metrics: [netsy_local_db_rebuilds_total], how: sum}, *zero]
+  compaction-seconds: [{metrics: [netsy_compaction_duration_seconds_sum], how: sum}, *zero]
+  compactions: [{metrics: [netsy_compaction_duration_seconds_count], how: sum}, *zero]
+  watches: [{metrics: [netsy_watches]}]
+  watch-revision: [{metrics: [netsy_watch_min_revision]}]
+  # Failed chunk writes since the last successful one.
+  consecutive-storage-errors: [{metrics: [netsy_object_storage_writes_total], how: derived}]
+  # Seconds from a Replica's last receipt to the Primary's last write. The receipt age itself grows on an idle cluster.
+  receipt-delay: [{metrics: [netsy_replica_receipt_age_seconds], how: derived}]
+  cluster-size: [{metrics: [netsy_info], how: derived}]
+  uptime: [{metrics: [netsy_process_start_time_seconds], how: derived}]
+
+  # Primary only.
+  replication-streams: [{metrics: [netsy_primary_replication_streams], by-one-member: true}]
+  healthy-replicas: [{metrics: [netsy_primary_healthy_replicas], by-one-member: true}]
+  # Computed from quorum_config, because netsy_primary_required_receipts is 0 on the sync path.
+  required-receipts: [{metrics: [netsy_info], how: derived}]
+  stored-revision: [{metrics: [netsy_primary_object_storage_revision], by-one-member: true}]
+  buffer-bytes: [{metrics: [netsy_primary_chunk_buffer_bytes], by-one-member: true}]
+  snapshot-age: [{metrics: [netsy_primary_snapshot_age_seconds], by-one-member: true}]
+  rollbacks:
+    - {metrics: [netsy_primary_quorum_rollbacks_total], how: sum, by-one-member: true}
+    - &zero-on-primary {metrics: [netsy_primary_replication_streams], how: zero-when-present, by-one-member: true}
+  snapshot-errors: [{metrics: [netsy_primary_snapshot_creations_total], labels: {result: error}, by-one-member: true}, *zero-on-primary]
+  compaction-errors: [{metrics: [netsy_primary_compaction_confirmation_failures_total], how: sum, by-one-member: true}, *zero-on-primary]
+
+  # Elector only.
+  election-failures:
+    - {metrics: [netsy_elector_primary_election_failures_total], how: sum, by-one-member: true}
+    - {metrics: [netsy_elector_registered_nodes], how: zero-when-present, by-one-member: true}
+  auto-deregistrations: [{metrics: [netsy_elector_auto_deregistrations_total], by-one-member: true}]
 
 signals:
   process-activity:
@@ -76,25 +116,270 @@ restart:
   counters: [process_cpu_seconds_total]
 
 conditions:
-  # From a Primary that is lost to the next one it takes 8 to 12 s.
+  # A failover takes 8 to 12 s by design.
   leader-absent: {warning: 15s, page: 60s}
-  # Two Primaries write into the same object storage.
+  # Two Primaries write to the same object storage.
   leader-multiple: {warning: 3s, page: 10s}
-  member-booting: {warning: 2m, page: 10m}
-  server-registry-incomplete: {warning: 2m}
-  proposals-failing: {warning: 5m}
+  quorum-lost:
+    availability: affected
+    summary: A majority of nodes is unavailable, so failover is impossible
+    description: An active Primary keeps accepting writes through object storage, but the Elector cannot elect another one.
+  member-booting: {warning: 2m, page: 10m, summary: "{member} has not finished loading"}
+  server-registry-incomplete:
+    warning: 2m
+    summary: The number of nodes registered with the Elector differs from the cluster size
+    description: The Elector computes the majority for an election from the registered nodes.
   elector-absent: on
   elector-multiple: on
-  quorum-writes-lost: on
-  object-storage-behind: on
-  lead-change-stuck: on
-  member-degraded: on
-  # Heartbeats are not counted, and nothing tells how much is to be written.
+  # Netsy counts neither heartbeats nor pending writes.
   member-hung: off
   commit-frozen: off
 
 limits:
-  # The Elector tries twice a second.
+  # The Elector retries twice a second, and a normal start has up to 3 failures.
   fruitless-elections: 10
-  # A Replica applies what it is sent in batches.
+  # Replicas apply records in batches.
   raft-lag-entries: 1000
+  # Below this error rate there are too few requests for a meaningful share.
+  proposals-failed-per-second: 0.1
+
+rules:
+  member-degraded: {value: degraded, above: 0, when: in-group}
+  lead-change-stuck: {value: changes-lead, above: 0}
+
+  # Quorum and replication. The Primary updates its quorum gauges only when it writes.
+  quorum-writes-lost:
+    scope: leader
+    value: quorum-writes
+    below: 1
+    when: [&writing {value: {rate: commit-index, window: 30s}, above: 0}, {value: cluster-size, above: 1}]
+    summary: The Primary writes synchronously to object storage
+    description: Quorum writes are configured but not in use. Writes are durable, but each one waits for object storage.
+  quorum-rollbacks:
+    concern: raft
+    scope: leader
+    value: {rate: rollbacks, window: 5m}
+    above: 0.01
+    summary: Quorum writes are being rolled back
+    description: More than {threshold} writes per second did not get enough receipts over the last 5 minutes.
+  replicas-ineligible:
+    concern: raft
+    scope: leader
+    value: {difference: [replication-streams, healthy-replicas]}
+    above: 0
+    when: [*writing]
+    for: 5m
+    summary: Connected Replicas do not count towards the quorum
+    description: The Primary has more replication streams than healthy Replicas.
+  replica-receipts-stale:
+    concern: raft
+    value: receipt-delay
+    above: 10s
+    when: [{value: leads, below: 1}, {value: changes-lead, below: 1}]
+    for: 30s
+    summary: "{member} is not sending receipts"
+    description: The Replica's last receipt is more than {threshold} seconds older than the Primary's last write.
+  replica-data-gap:
+    concern: raft
+    for: {warning: 0s, page: 5m}
+    summary: "{member} is missing records and serves incomplete reads"
+    description: The replication stream started after the last revision that the Replica held. Its revision metrics do not show this.
+    blind-spot: Configure `logs` for every node; only the log shows a gap in a Replica's data.
+
+  # Object storage.
+  object-storage-failing:
+    concern: raft
+    value: consecutive-storage-errors
+    above: 2
+    for: {warning: 0s, page: 3m}
+    summary: "{member} cannot write to object storage"
+    description: More than {threshold} consecutive chunk writes have failed.
+  object-storage-behind: {scope: leader, value: storage-delay, above: storage-delay-seconds}
+  object-storage-lag:
+    concern: raft
+    scope: leader
+    value: {difference: [commit-index, stored-revision]}
+    above: 50000
+    when: storage-delay
+    for: 1m
+    summary: Object storage is more than {threshold} revisions behind the Primary
+    description: These revisions are committed but exist only in the nodes' local databases.
+  # 75% of the 4 MB flush threshold in Netsy's example configuration.
+  chunk-buffer-pressure:
+    concern: raft
+    scope: leader
+    value: buffer-bytes
+    above: 3145728
+    when: [{value: storage-delay, above: 15s}]
+    for: 30s
+    summary: The Primary's chunk buffer is filling up
+    description: The buffer holds more than {threshold} bytes and is not being flushed. A Primary that cannot flush a full buffer stops accepting writes.
+  storage-retry-pressure:
+    concern: raft
+    value: {rate: storage-retries, window: 1m}
+    above: 0
+    for: 3m
+    summary: "{member} keeps retrying object storage writes"
+    description: Sustained retries often precede the Primary draining.
+
+  # Heartbeats, elections and registration.
+  peer-retry-pressure:
+    concern: member
+    value: {rate: peer-retries, window: 1m}
+    above: 0
+    for: 3m
+    summary: "{member} keeps retrying heartbeats or receipts"
+    description: A node marks itself degraded when a retry fails too.
+  primary-elections-failing:
+    concern: leader
+    value: {rate: election-failures, window: 15s}
+    above: 0
+    when: elector
+    for: 30s
+    summary: The Elector {member} cannot elect a Primary
+    description: Primary elections keep failing.
+  registration-slow:
+    concern: member
+    value: registration-seconds
+    above: 10s
+    when: [&started-recently {value: uptime, below: 10m}]
+    summary: "{member} was slow to register with the Elector"
+    description: Registration took more than {threshold} seconds when the node started.
+  registration-retrying:
+    concern: member
+    value: {rate: registration-retries, window: 1m}
+    above: 0
+    for: 2m
+    summary: "{member} keeps retrying node registration"
+    description: Updates of the member list in object storage keep conflicting.
+  node-deregistered:
+    concern: member
+    value: {rate: auto-deregistrations, window: 10m}
+    above: 0
+    when: elector
+    summary: The Elector {member} deregistered an unresponsive node
+    description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped.
+  # A process rebuilds at most once, often before its first scrape, so a rate would miss it.
+  local-db-rebuilt:
+    concern: member
+    value: database-rebuilds
+    above: 0
+    when: [*started-recently]
+    summary: "{member} rebuilt its local database"
+    description: The node discarded its database at startup and loaded it again from object storage.
+
+  # Compaction and snapshots.
+  compaction-failing:
+    concern: raft
+    scope: leader
+    value: {rate: compaction-errors, window: 10m}
+    above: 0
+    for: 15m
+    summary: Compaction keeps failing
+    description: Nodes repeatedly reject the Primary's compaction notice.
+  compaction-slow:
+    concern: raft
+    value: {ratio: [{rate: compaction-seconds, window: 15m}, {rate: compactions, window: 15m}]}
+    above: 30s
+    summary: Compaction is slow on {member}
+    description: Local compaction took more than {threshold} seconds on average over the last 15 minutes.
+  # The minimum watch revision is 0 on a node that never had a watch.
+  compaction-blocked:
+    concern: raft
+    value: {difference: [commit-index, watch-revision]}
+    above: 10000
+    when: [watches, watch-revision]
+    for: 30m
+    summary: A watch on {member} is holding back compaction
+    description: The oldest watch is more than {threshold} revisions behind the committed revision.
+  snapshot-failing:
+    concern: raft
+    scope: leader
+    value: {rate: snapshot-errors, window: 30m}
+    above: 0.001
+    summary: Snapshot creation keeps failing
+    description: Without a recent snapshot, new nodes take longer to load.
+  # By default a snapshot is due after 10,000 records, which is 0.12 per second for a day.
+  snapshot-stale:
+    concern: raft
+    scope: leader
+    value: snapshot-age
+    above: 24h
+    when: [{value: {rate: commit-index, window: 24h}, above: 0.12}]
+    for: 10m
+    summary: The latest snapshot is stale
+    description: No snapshot has been created for more than {threshold} seconds although enough records were written.
+
+  # Client API.
+  proposals-failing:
+    value: {ratio: [{rate: proposals-failed, window: 30s}, {rate: requests, window: 30s}]}
+    above: 0.05
+    when: [{value: {rate: proposals-failed, window: 30s}, above: proposals-failed-per-second}]
+    for: 1m
+    summary: Client requests to {member} are failing
+    description: The share of failed client and proxy requests is above {threshold}.
+  proxy-requests-failing:
+    concern: raft
+    value: {rate: proxy-errors, window: 30s}
+    above: proposals-failed-per-second
+    when: [{value: {ratio: [{rate: proxy-errors, window: 30s}, {rate: requests, window: 30s}]}, above: 0.05}]
+    for: 1m
+    summary: Writes that {member} forwards to the Primary are failing
+    description: More than {threshold} proxy requests per second fail.
+  client-requests-slow:
+    concern: raft
+    value: {ratio: [{rate: request-seconds, window: 1m}, {rate: requests, window: 1m}]}
+    above: 1s
+    for: 5m
+    summary: Client requests to {member} are slow
+    description: The mean request duration is above {threshold} s.
+
+log-fields:
+  stage: [stage]
+  result: [result]
+  reason: [reason]
+  error: [error]
+  revision: [committed_revision, from_revision, last_revision]
+
+logs:
+  # Logged at every start, also with an existing database.
+  node-up: [{message: local_db_initialized}]
+  shutting-down: [{message: "received signal, starting shutdown"}]
+  state-changed: [{message: state_transition}]
+  self-degraded: [{phrase: self-degraded}]
+  primary-self-degraded: [{message: primary self-degradation triggered}]
+  marked-degraded: [{message: marking node degraded}, {message: marking replica degraded}]
+
+  loading-stage-started: [{message: loading_stage_started}]
+  loading-stage-completed: [{message: loading_stage_completed}]
+  loading-restarted: [{message: loading_restarted}]
+  database-rebuild: [{message: local_db_rebuild_started}, {message: local_db_rebuild_completed}]
+  catch-up-started: [{message: backfilling chunk files}, {message: no chunk files found for backfill}]
+  datafile-imported: [{message: imported datafile}]
+  catch-up-finished: [{message: starting client (grpc) server}]
+  stream-started: [{message: received initial}]
+  stream-ended: [{message: follow stream ended}]
+
+  primary-election:
+    - {message: election_started}
+    - {message: election_stage_completed}
+    - {message: election_completed}
+  primary-election-failed: [{message: election_failed}]
+  preflight-started: [{message: primary_preflight_stage_started}]
+  preflight-completed: [{message: primary_preflight_stage_completed}]
+  primary-activated: [{message: primary preflight completed}]
+  drain: [{message: drain_started}, {message: drain_completed}]
+  node-registered: [{message: node_registered}]
+  node-deregistered: [{message: node_deregistered}]
+
+  # write_transaction is left out: it is logged for every write at debug level and adds nothing to the metrics.
+  write-path-switched: [{message: write_path_switched}]
+  quorum-rollback: [{message: quorum_rollback}]
+  write-failed: [{message: write_failed}]
+  storage-error:
+    - {message: chunk_buffer_flush_completed, levels: [WARN, ERROR]}
+    - {message: object_storage_write, levels: [WARN, ERROR]}
+    - {message: object storage upload failed}
+  flush: [{message: chunk_buffer_flush_started}, {message: chunk_buffer_flush_completed}]
+  compaction: [{message: compaction_started}, {message: compaction_completed}]
+  compaction-rejected: [{message: compaction_notice_failed}]

@@ -211,4 +211,39 @@ class NetsyReadingTest {
                 .signals()
                 .get(Signal.IN_GROUP);
     }
+
+    @Test
+    void aNodeThatDegradesDuringBackfillIsStillLoading() {
+        String registered = "netsy_loading_stage_duration_seconds_count{stage=\"registration\"} 1";
+        assertThat(read("n1", 0, "degraded", "replica", registered).signals().get(Signal.IN_GROUP))
+                .isZero();
+    }
+
+    @Test
+    void theStreamOfALoadingNodeDoesNotHideAMissingOne() {
+        primaryAt(0, 10);
+        read("n2", 1, "loading", "replica", "netsy_committed_revision 10");
+        assertThat(follower("n3", 2, 5).links()).isEqualTo(Map.of("n1", false));
+    }
+
+    @Test
+    void aNewPrimaryGetsTimeToOpenItsStreams() {
+        read("n1", 0, "healthy", "starting");
+        for (int second = 1; second <= 6; second++) {
+            follower("n2", second * 1000L, 10);
+            MemberReading primary =
+                    read("n1", second * 1000L, "healthy", "active", "netsy_primary_replication_streams 0");
+            assertThat(primary.signals().has(Signal.BONDS))
+                    .as("second %d", second)
+                    .isEqualTo(second == 6);
+        }
+    }
+
+    @Test
+    void aNewElectorWithoutItsMemberListReportsNoNodeCount() {
+        assertThat(read("n1", 0, "healthy", "replica", "netsy_elector_registered_nodes 0")
+                        .signals()
+                        .has(Signal.SERVERS_REGISTERED))
+                .isFalse();
+    }
 }

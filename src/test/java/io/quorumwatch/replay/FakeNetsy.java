@@ -3,8 +3,11 @@ package io.quorumwatch.replay;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,9 @@ final class FakeNetsy {
 
     private final List<Node> nodes = new ArrayList<>();
     private final String clusterId;
+    private final Map<String, Map<String, DoubleSupplier>> overrides = new HashMap<>();
+    private boolean selfDegrades;
+    private int nodesAtElection;
     private Instant now;
     private int writesEachStep = 5;
     private boolean storageIsAway;
@@ -50,17 +56,23 @@ final class FakeNetsy {
         private String health = "loading";
         private String primary = "replica";
         private Instant changedAt;
+        private Instant receiptAt;
         private boolean isElector;
         private boolean hasStream;
         private long committed;
         private long latest;
         private int elections;
+        private int failedElections;
+        private boolean stuckLoading;
+        private int storageErrors;
+        private int storageWrites;
         private @Nullable String writePath;
 
         private Node(String name, Instant now) {
             this.name = name;
             this.startedAt = now;
             this.changedAt = now;
+            this.receiptAt = now;
         }
 
         private boolean isIn(String state) {
@@ -87,12 +99,14 @@ final class FakeNetsy {
         }
         nodes.get(0).isElector = true;
         registered = names.length;
+        nodesAtElection = registered;
     }
 
     void advanceTo(Instant time) {
         while (!now.plus(STEP).isAfter(time)) {
             now = now.plus(STEP);
             load();
+            heartbeat();
             keepAnElector();
             keepAPrimary();
             stream();
@@ -102,11 +116,24 @@ final class FakeNetsy {
 
     private void load() {
         for (Node node : nodes) {
-            if (node.health.equals("loading") && !now.isBefore(node.startedAt.plus(LOADING))) {
+            if (node.health.equals("loading") && !node.stuckLoading && !now.isBefore(node.startedAt.plus(LOADING))) {
                 node.health = "healthy";
             }
             if (node.isIn("starting") && !now.isBefore(node.changedAt.plus(PREFLIGHT))) {
                 node.become("active", now);
+            }
+        }
+    }
+
+    /** A node degrades itself for good when a heartbeat to the Elector or the Primary fails. A degraded Primary drains. */
+    private void heartbeat() {
+        boolean targetLost = find(node -> !node.hears() && (node.isElector || node.equals(chosen))) != null;
+        for (Node node : nodes) {
+            if (selfDegrades && targetLost && node.hears() && node.health.equals("healthy")) {
+                node.health = "degraded";
+                if (node.isIn("active")) {
+                    node.become("draining", now);
+                }
             }
         }
     }
@@ -117,7 +144,7 @@ final class FakeNetsy {
             return;
         }
         electorLostAt = electorLostAt == null ? now : electorLostAt;
-        Node next = find(node -> node.hears() && node.health.equals("healthy"));
+        Node next = find(node -> node.hears() && !node.health.equals("loading"));
         if (leaseIsFree && next != null && !now.isBefore(electorLostAt.plus(UNTIL_NEXT_ELECTOR))) {
             nodes.forEach(node -> node.isElector = false);
             next.isElector = true;
@@ -136,17 +163,21 @@ final class FakeNetsy {
         }
         Node other = find(node -> node != elector && node.hears() && node.health.equals("healthy"));
         Node next = other == null && elector.health.equals("healthy") ? elector : other;
-        elector.elections++;
+
         if (next != null && nodes.stream().filter(Node::hears).count() > nodes.size() / 2) {
             chosen = next;
             next.become("starting", now);
+            nodesAtElection = registered;
+            elector.elections++;
+        } else {
+            elector.failedElections++;
         }
     }
 
     private void stream() {
         Node primary = find(node -> node.isIn("active") && node.hears());
         for (Node node : nodes) {
-            node.hasStream = primary != null && node != primary && node.hears() && !node.health.equals("loading");
+            node.hasStream = primary != null && node != primary && node.hears();
         }
     }
 
@@ -155,17 +186,52 @@ final class FakeNetsy {
         if (primary == null || writesEachStep == 0) {
             return;
         }
-        long receipts = nodes.stream()
-                .filter(node -> node.hasStream && node.health.equals("healthy"))
-                .count();
-        boolean waitsForReplicas = quorum.equals("majority") && nodes.size() > 1;
-        primary.writePath = waitsForReplicas && receipts >= nodes.size() / 2 ? "quorum" : "sync";
+
+        boolean waitsForReplicas = quorum.equals("majority") && nodesAtElection > 1;
+        primary.writePath = waitsForReplicas && healthyReplicas() >= nodes.size() / 2 ? "quorum" : "sync";
         primary.committed += writesEachStep;
         primary.latest = primary.committed;
-        nodes.stream().filter(node -> node.hasStream).forEach(node -> node.committed = primary.committed);
+        nodes.stream().filter(node -> node.hasStream).forEach(node -> {
+            node.committed = primary.committed;
+            node.receiptAt = now;
+        });
         if (!storageIsAway && !now.isBefore(flushedAt.plus(FLUSHED_EVERY))) {
             flushedAt = now;
+            primary.storageWrites++;
+        } else if (!now.isBefore(flushedAt.plus(FLUSHED_EVERY))) {
+            primary.storageErrors++;
         }
+    }
+
+    private long healthyReplicas() {
+        return nodes.stream()
+                .filter(node -> node.hasStream && node.health.equals("healthy"))
+                .count();
+    }
+
+    /** Switches from the documented failover to the self-degradation that Netsy 1.0.1 shows. */
+    void selfDegradeOnHeartbeatFailure() {
+        selfDegrades = true;
+    }
+
+    /** The Primary keeps using the node count of its election. */
+    void primaryWasElectedAlone() {
+        nodesAtElection = 1;
+    }
+
+    void restartAndHangInBackfill(String name) {
+        start(name);
+        node(name).stuckLoading = true;
+    }
+
+    /** Adds or replaces a series, which starts at a value and then grows at a constant rate. */
+    void export(String name, String series, double start, double perSecond) {
+        Instant since = now;
+        overrides
+                .computeIfAbsent(name, unused -> new HashMap<>())
+                .put(
+                        series,
+                        () -> start + perSecond * Duration.between(since, now).toSeconds());
     }
 
     private @Nullable Node find(Predicate<Node> which) {
@@ -207,6 +273,8 @@ final class FakeNetsy {
         node.health = "loading";
         node.startedAt = now;
         node.elections = 0;
+        node.failedElections = 0;
+        node.stuckLoading = false;
         node.writePath = null;
         node.latest = 0;
         node.become("replica", now);
@@ -309,7 +377,17 @@ final class FakeNetsy {
         lines.add("netsy_latest_revision " + node.latest);
         lines.add("process_cpu_seconds_total "
                 + Duration.between(node.startedAt, now).toMillis() / 1e5);
+        lines.add("netsy_watches 0");
+        lines.add("netsy_watch_min_revision 0");
+        lines.add("netsy_object_storage_writes_total{kind=\"chunk\",result=\"error\"} " + node.storageErrors);
+        lines.add("netsy_object_storage_writes_total{kind=\"chunk\",result=\"success\"} " + node.storageWrites);
+        if (node.stuckLoading) {
+            lines.add("netsy_loading_stage_duration_seconds_count{result=\"success\",stage=\"registration\"} 1");
+        }
         if (node.isElector) {
+            lines.add("netsy_elector_primary_elections_total{result=\"failure\"} " + node.failedElections);
+            lines.add("netsy_elector_primary_election_failures_total{reason=\"contact_failure\"} "
+                    + node.failedElections);
             lines.add("netsy_elector_registered_nodes " + registered);
             if (node.elections > 0) {
                 lines.add("netsy_elector_primary_elections_total{result=\"success\"} " + node.elections);
@@ -317,7 +395,7 @@ final class FakeNetsy {
         }
         if (node.primary.equals("replica")) {
             lines.add("netsy_replica_receipt_age_seconds "
-                    + (writesEachStep > 0 ? 0 : Duration.between(flushedAt, now).toSeconds()));
+                    + Duration.between(node.receiptAt, now).toSeconds());
         } else {
             lines.add("netsy_primary_replication_streams "
                     + nodes.stream().filter(each -> each.hasStream).count());
@@ -326,9 +404,14 @@ final class FakeNetsy {
                             ? 0
                             : Duration.between(flushedAt, now).toSeconds()));
             if (node.writePath != null) {
+                lines.add("netsy_primary_healthy_replicas " + healthyReplicas());
                 states(lines, "write_path", node.writePath, "sync", "quorum");
             }
         }
+        overrides.getOrDefault(name, Map.of()).forEach((series, value) -> {
+            lines.removeIf(line -> line.startsWith(series + " "));
+            lines.add(series + " " + value.getAsDouble());
+        });
         return String.join("\n", lines) + "\n";
     }
 

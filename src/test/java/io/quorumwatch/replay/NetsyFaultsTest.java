@@ -179,9 +179,9 @@ class NetsyFaultsTest {
         runs();
         cluster.storageIsAway(true);
         watch.watchFor(Duration.ofSeconds(80));
-        assertThat(watch.fired()).isEmpty();
+        assertThat(watch.fired()).containsExactly("object-storage-failing");
         watch.watchFor(Duration.ofSeconds(15));
-        assertThat(watch.firing()).containsExactly("object-storage-behind");
+        assertThat(watch.firing()).containsExactly("object-storage-behind", "object-storage-failing");
         assertThat(incident().firstCause().next()).contains(cluster.primary());
 
         cluster.storageIsAway(false);

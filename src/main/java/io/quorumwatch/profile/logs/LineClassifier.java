@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,15 +16,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LineClassifier {
 
+    /** Words that turn a phrase after them into its opposite, as in "no round finalized". A colon ends their scope. */
+    private static final Pattern NEGATION =
+            Pattern.compile("(?i)\\b(no|not|never|without|since|until|before|waiting|failed|error)\\b[^:]*$");
+
+    /** How many characters before a phrase are searched for a negation. */
+    private static final int NEGATION_REACH = 32;
+
     private final long[] beginnings;
     private final LineRule[][] byBeginning;
+    private final LineRule[] byPhrase;
     private final LineRule[] byContent;
     private final LineRule[] byField;
 
     public LineClassifier(List<LineRule> rules) {
         SortedMap<Long, List<LineRule>> sorted = new TreeMap<>();
         for (LineRule rule : rules) {
-            if (rule.by() != LineRule.By.CONTAINS) {
+            if (rule.by() == LineRule.By.MESSAGE || rule.by() == LineRule.By.FIELD) {
                 sorted.computeIfAbsent(beginning(rule.words()), key -> new ArrayList<>())
                         .add(rule);
             }
@@ -32,6 +41,7 @@ public final class LineClassifier {
         byBeginning = sorted.values().stream()
                 .map(list -> list.toArray(new LineRule[0]))
                 .toArray(LineRule[][]::new);
+        byPhrase = those(rules, LineRule.By.PHRASE);
         byContent = those(rules, LineRule.By.CONTAINS);
         byField = those(rules, LineRule.By.FIELD);
     }
@@ -40,7 +50,7 @@ public final class LineClassifier {
         return rules.stream().filter(rule -> rule.by() == by).toArray(LineRule[]::new);
     }
 
-    /** The first rule that fits, those about beginnings before those about contents, and fields last; null when none does. */
+    /** The first rule that fits, those about beginnings before phrases, then contents, and fields last; null when none does. */
     public @Nullable LineRule ruleOf(LogLine line) {
         String text = line.text();
         if (text.length() >= LineRule.SHORTEST) {
@@ -51,6 +61,11 @@ public final class LineClassifier {
                         return rule;
                     }
                 }
+            }
+        }
+        for (LineRule rule : byPhrase) {
+            if (hasPhrase(text, rule.words()) && targetFits(rule, line)) {
+                return rule;
             }
         }
         for (LineRule rule : byContent) {
@@ -100,6 +115,22 @@ public final class LineClassifier {
         return false;
     }
 
+    /** The message ends at the first field, so that a quoted value cannot pass for an event. */
+    private static boolean hasPhrase(String text, String phrase) {
+        for (int at = text.indexOf(phrase); at >= 0; at = text.indexOf(phrase, at + 1)) {
+            int end = at + phrase.length();
+            boolean startsWord = at == 0 || (!inWord(text.charAt(at - 1)) && !endsPath(text, at));
+            if (startsWord && (end == text.length() || !inWord(text.charAt(end)))) {
+                return text.lastIndexOf('=', end) < 0
+                        && !NEGATION.matcher(text)
+                                .region(Math.max(0, at - NEGATION_REACH), at)
+                                .useTransparentBounds(true)
+                                .find();
+            }
+        }
+        return false;
+    }
+
     private static boolean endsPath(String text, int at) {
         return text.startsWith("::", at - 2) && !Character.isUpperCase(text.charAt(at));
     }
@@ -114,6 +145,9 @@ public final class LineClassifier {
     }
 
     private static boolean targetFits(LineRule rule, LogLine line) {
+        if (!rule.levels().isEmpty() && !rule.levels().contains(line.level())) {
+            return false;
+        }
         if (rule.target() != null && !line.target().startsWith(rule.target())) {
             return false;
         }

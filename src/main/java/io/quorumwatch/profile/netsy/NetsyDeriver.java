@@ -33,10 +33,15 @@ public final class NetsyDeriver implements Deriver {
     /** What each node's last page calls its cluster. */
     private final Map<String, String> clusterIds = new HashMap<>();
 
+    private final Map<String, StorageErrors> storageErrors = new HashMap<>();
+    private final int configuredSize;
+    private int memberCount;
     private @Nullable String learnedId;
 
     public NetsyDeriver(Profile profile, ClusterConfig cluster) {
         configuredId = cluster.parameters().text("cluster-id");
+        configuredSize = (int) cluster.parameters().number("committee-size", 0);
+        memberCount = cluster.members().size();
         streams = new ReplicationStreams(
                 cluster.pollEvery(), cluster.parameters().duration("election-timeout", Duration.ZERO));
     }
@@ -47,21 +52,21 @@ public final class NetsyDeriver implements Deriver {
         Instant now = look.answeredAt();
         NetsyPage said = NetsyPage.of(page, now);
         if (restarted) {
-            streams.forget(member);
+            storageErrors.remove(member);
         }
         if (!isOurs(member, said.clusterId())) {
             streams.forget(member);
             return Derivation.foreign(said.clusterId());
         }
-        streams.read(member, said);
-        Signals.Builder signals = new Signals.Builder();
+        streams.read(member, said, restarted);
+        Signals.Builder signals = nodeSignals(member, page, said);
         String primary = streams.primary(now);
         Map<String, Boolean> links = said.loading() ? Map.of() : streams.links(member, now);
         if (!links.isEmpty()) {
             int bonds = Collections.frequency(links.values(), true);
             signals.set(Signal.BONDS, bonds);
             signals.set(Signal.HEARS_LEADER, bonds > 0 ? 1 : 0);
-        } else if (said.active()) {
+        } else if (said.active() && !streams.isReconnecting(now)) {
             signals.set(Signal.BONDS, said.streams());
         } else if (streams.seeksPrimary(now)) {
             signals.set(Signal.HEARS_LEADER, 0);
@@ -70,6 +75,26 @@ public final class NetsyDeriver implements Deriver {
         boolean follows = primary != null && !primary.equals(member);
         signals.set(Signal.LEARNER, said.waitsForNobody() && follows ? 1 : 0);
         return new Derivation(Scope.ALL, signals.build(), said.clusterId(), null, links, null, false);
+    }
+
+    private Signals.Builder nodeSignals(String member, PageIndex page, NetsyPage said) {
+        Instant now = said.answeredAt();
+        int size = configuredSize > 0 ? configuredSize : memberCount;
+        Signals.Builder signals = new Signals.Builder();
+        if (!page.samples(NetsyPage.HEALTH).isEmpty()) {
+            signals.set(Signal.IN_GROUP, said.loading() ? 0 : 1);
+            signals.set(
+                    StorageErrors.SIGNAL,
+                    storageErrors
+                            .computeIfAbsent(member, name -> new StorageErrors())
+                            .update(page, now));
+        }
+        signals.set("cluster-size", size);
+        signals.set("required-receipts", said.requiredReceipts(size));
+        signals.set("uptime", now.getEpochSecond() - NetsyPage.sum(page, "netsy_process_start_time_seconds"));
+        signals.set(
+                "receipt-delay", streams.receiptDelay(NetsyPage.sum(page, "netsy_replica_receipt_age_seconds"), now));
+        return signals;
     }
 
     /** Whether the node is of the cluster that is meant: the configured one, or the one that most nodes are of. */
@@ -99,5 +124,7 @@ public final class NetsyDeriver implements Deriver {
         clusterIds.keySet().retainAll(members);
         learnedId = clusterIds.containsValue(learnedId) ? learnedId : null;
         streams.keepOnly(members);
+        storageErrors.keySet().retainAll(members);
+        memberCount = members.isEmpty() ? memberCount : members.size();
     }
 }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicationStreams {
 
+    /** Replicas reconnect once a second, so their streams follow a new or returning Primary with a delay. */
+    private static final Duration RECONNECT = Duration.ofSeconds(5);
+
     private final Duration tick;
     private final Duration anElection;
     private final Map<String, NetsyPage> pages = new HashMap<>();
@@ -29,6 +32,11 @@ final class ReplicationStreams {
     /** When an Elector was last seen to have held one more election, and nobody to be the Primary since. */
     private Instant soughtAt = Instant.MIN;
 
+    private Instant reconnectingUntil = Instant.MIN;
+
+    /** The earliest possible time of the latest write. */
+    private @Nullable Instant writtenAfter;
+
     /**
      * @param tick how often each node is looked at
      * @param anElection how long one may take
@@ -38,10 +46,18 @@ final class ReplicationStreams {
         this.anElection = anElection;
     }
 
-    void read(String node, NetsyPage page) {
+    void read(String node, NetsyPage page, boolean restarted) {
+        if (restarted) {
+            forget(node);
+        }
         NetsyPage before = pages.put(node, page);
         if (page.active()) {
             soughtAt = Instant.MIN;
+            if (restarted || (before != null && (!before.active() || isQuiet(before, page.answeredAt())))) {
+                reconnectingUntil = page.answeredAt().plus(RECONNECT);
+            } else if (before != null && page.revision() > before.revision()) {
+                writtenAfter = before.answeredAt();
+            }
         }
         if (before != null) {
             pagesBefore.put(node, before);
@@ -58,7 +74,23 @@ final class ReplicationStreams {
     void keepOnly(Set<String> nodes) {
         pages.keySet().retainAll(nodes);
         pagesBefore.keySet().retainAll(nodes);
-        soughtAt = nodes.isEmpty() ? Instant.MIN : soughtAt;
+        if (nodes.isEmpty()) {
+            soughtAt = Instant.MIN;
+            reconnectingUntil = Instant.MIN;
+            writtenAfter = null;
+        }
+    }
+
+    boolean isReconnecting(Instant now) {
+        return now.isBefore(reconnectingUntil);
+    }
+
+    /** Seconds from a receipt of this age to the latest write; 0 if no write is known to be newer. */
+    double receiptDelay(double ageSeconds, Instant now) {
+        double idleSeconds = writtenAfter == null
+                ? ageSeconds
+                : Duration.between(writtenAfter, now).toMillis() / 1000.0;
+        return Math.max(0, ageSeconds - idleSeconds);
     }
 
     /** Whether the Elector looks for a Primary: while it does, nobody leads, whoever cannot be seen. */
@@ -117,7 +149,17 @@ final class ReplicationStreams {
             }
         }
         NetsyPage primary = pages.get(name);
-        double missing = primary == null ? Double.NaN : Math.max(0, replicas.size() - primary.streams());
+        // The count includes loading nodes, which open their stream before they backfill.
+        long loading = pages.values().stream()
+                .filter(page -> page.loading()
+                        && page.revision() > 0
+                        && !isQuiet(page, now)
+                        && !isBehind(page, pagesBefore.get(name)))
+                .count();
+        double missing = primary == null ? Double.NaN : Math.max(0, replicas.size() + loading - primary.streams());
+        if (missing > 0 && isReconnecting(now)) {
+            return null;
+        }
         for (Set<String> those : List.of(Set.<String>of(), replicas, quiet, behind, knownApart)) {
             if (those.size() == missing && replicas.containsAll(those)) {
                 knownApart = those;
