@@ -108,7 +108,18 @@ conditions:
   attestation-refused: on
   universe-incident: on
 
-# The library's own lines (facts/mosaik.md 4.2). At the usual level only joining, state sync, rivals, missed heartbeats, refusals and lost
+rules:
+  # One line is normal when a partition heals: mosaik resolves rival leaders within an election timeout.
+  rival-leader:
+    concern: leader
+    roles: [committee]
+    value: {count: rival-leader, window: 15s}
+    above: 0
+    for: {warning: 30s, page: 90s}
+    summary: "{member} keeps detecting a rival leader"
+    description: The log repeats "rival group leader detected". The rival may be a server that is not monitored.
+
+# The library's own lines. At the usual level only joining, state sync, rivals, missed heartbeats, refusals and lost
 # gossip are written; elections, bonds and tickets need mosaik=debug.
 log-fields:
   instance: [instance]
@@ -143,7 +154,7 @@ logs:
     - {message: following, target: "mosaik::groups::raft"}
     - {message: stepping down and following, target: "mosaik::"}
   term-changed: [{message: stepping down to follower, target: "mosaik::"}]
-  rival-leader: [{message: rival group leader detected}]
+  rival-leader: [{phrase: rival group leader detected}]
   stale-message: [{message: ignoring stale raft message, target: "mosaik::"}]
   message-undelivered: [{message: attempted to send raft message to non-bonded peer, target: "mosaik::"}]
   entries-dropped: [{message: unable to serialize log entries, target: "mosaik::"}]
@@ -162,7 +173,8 @@ logs:
     - {message: "rejecting bond: unauthorized", target: "mosaik::"}
     - {message: "bonding failed: unauthorized", target: "mosaik::"}
     - {message: peer no longer authorized, target: "mosaik::"}
-  refused-by-peer: [{message: "remote peer rejected: unauthorized"}]
+    - {contains: unauthorized, levels: [WARN, ERROR], not-targets: ["mosaik::", "iroh"]}
+  refused-by-peer: [{phrase: "remote peer rejected: unauthorized"}]
   secret-refused: [{message: remote peer provided invalid group secret proof, target: "mosaik::"}]
   # After peer-refused, whose lines begin like it.
   bond-failed: [{message: bonding failed, target: "mosaik::"}]
@@ -191,7 +203,7 @@ logs:
     - {message: synced, target: "mosaik::groups::replay"}
   replay-trouble: [{message: fetch request timed out, target: "mosaik::groups::replay"}]
 
-  bootstrap-failed: [{message: Could not bootstrap the routing table}]
+  bootstrap-failed: [{phrase: Could not bootstrap the routing table}]
   dht-failed: [{message: failed to initialize DHT bootstrap, target: "mosaik::"}]
   peer-discovered: [{message: discovered new, target: "mosaik::discovery"}]
   peers-purged: [{message: purged, target: "mosaik::discovery"}]

@@ -15,6 +15,7 @@ parameters:
 
 # A server joins the committee's group and one group per collection: at least Broadcasts, ClientRegistry and ServerRegistry.
 deriver: {name: mosaik, min-groups-per-instance: 4}
+java-rules: [io.quorumwatch.profile.mosaik.BaselineRules]
 
 group-signals:
   # The documents spell it both ways. The Broadcasts collection has one entry for each round, but counts from the committee's
@@ -32,15 +33,14 @@ group-signals:
     - {metrics: [zipnet_server_registry_size], labels: {instance: $instance}, documented: true}
 
 signals:
-  # The library never tells when a ticket expires (facts/mosaik.md 6); an application may. Of several tickets the first counts.
+  # zipnet documents no expiry metric; an application may export one of these. A series with a `peer` label describes that peer's ticket.
   attestation-expiry:
     - metrics:
         - zipnet_attestation_expiry_timestamp_seconds
         - zipnet_ticket_expiry_timestamp_seconds
         - zipnet_attestation_ticket_expiry_timestamp_seconds
         - zipnet_tdx_quote_expiry_timestamp_seconds
-      labels: {instance: $instance}
-      how: min
+      how: derived
 
 # Beside the library's counters; where only the documented names are exported there are no others.
 restart:
@@ -59,26 +59,29 @@ conditions:
   # Back to the catalogue's hold, which is made of the round's period and deadline.
   commit-frozen: on
 
-# zipnet's own lines, as the operators' documents name them. Ids in the first one are cut short and end in dots.
+# The phrases of zipnet's operator documentation. The wording around them is not documented.
 logs:
   node-up:
-    - {message: "zipnet up:"}
+    - {phrase: "zipnet up:"}
     - {message: joined groups, target: zipnet}
   shutting-down: [{message: shutting down, target: zipnet}]
-  round-opened: [{message: opening round}]
-  partial-submitted: [{message: submitted partial}]
+  round-opened: [{phrase: opening round}]
+  partial-submitted: [{phrase: submitted partial}]
   aggregate-submitted: [{contains: SubmitAggregate}]
-  round-finalized: [{message: round finalized}]
-  aggregate-forwarded: [{message: forwarded aggregate}]
-  client-registered: [{message: registering client}]
-  envelope-sealed: [{message: sealed envelope}]
-  registration: [{message: registration}]
+  round-finalized: [{phrase: round finalized}]
+  aggregate-forwarded: [{phrase: forwarded aggregate}]
+  client-registered: [{phrase: registering client}]
+  envelope-sealed: [{phrase: sealed envelope}]
   wrong-universe: [{contains: WrongUniverse}]
   duplicate-client: [{contains: duplicate client}, {contains: duplicate ClientId}, {contains: ClientId already}]
-  quote-expired: [{contains: expired quote}, {contains: quote expired}, {contains: quote has expired}]
+  quote-expired: [{phrase: expired quote}, {contains: expired quote}, {contains: quote expired}, {contains: quote has expired}]
   image-refused: [{contains: MR_TD mismatch}, {contains: mr_td mismatch}, {contains: measurement mismatch}]
   clock-off: [{contains: clock skew}]
-  # "Unknown log messages containing committed or reverted outside the expected Raft lifecycle" (seed 001): the library's own are known.
+  # Lines that match no pattern above. The libraries use these words routinely below WARN.
   unknown-commit:
     - {contains: committed, not-targets: ["mosaik::", "iroh", "mainline", "quinn"]}
     - {contains: reverted, not-targets: ["mosaik::", "iroh", "mainline", "quinn"]}
+    - {contains: committed, target: "mosaik::", levels: [WARN, ERROR]}
+    - {contains: reverted, target: "mosaik::", levels: [WARN, ERROR]}
+  # Last, so that a failed registration is classified by its error.
+  registration: [{contains: registration, not-targets: ["mosaik::", "iroh", "mainline", "quinn"]}]

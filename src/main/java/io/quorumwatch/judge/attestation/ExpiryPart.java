@@ -2,6 +2,7 @@ package io.quorumwatch.judge.attestation;
 
 import static io.quorumwatch.catalogue.Condition.ATTESTATION_EXPIRING;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
@@ -72,7 +73,7 @@ final class ExpiryPart {
         }
         if (!member.seen(now)) {
             UnknownReason reason = member.whyUnseen();
-            findings.reportUnknown(ATTESTATION_EXPIRING, member.name(), reason, evidence(now, expiry, null));
+            findings.reportUnknown(ATTESTATION_EXPIRING, member.name(), reason, evidence(now, member, expiry, null));
             return;
         }
         if (expiry == null) {
@@ -86,14 +87,14 @@ final class ExpiryPart {
         }
         Step step = step(now, expiry);
         if (step == null) {
-            findings.reportFalse(ATTESTATION_EXPIRING, member.name(), evidence(now, expiry, null));
+            findings.reportFalse(ATTESTATION_EXPIRING, member.name(), evidence(now, member, expiry, null));
         } else {
             findings.reportTrue(
                     ATTESTATION_EXPIRING,
                     member.name(),
                     expiry.minus(ladder.get(ladder.size() - 1).before()),
                     step.atMost(),
-                    evidence(now, expiry, step));
+                    evidence(now, member, expiry, step));
         }
     }
 
@@ -106,10 +107,14 @@ final class ExpiryPart {
         return null;
     }
 
-    private static Supplier<Map<String, Object>> evidence(Instant now, @Nullable Instant expiry, @Nullable Step step) {
+    private static Supplier<Map<String, Object>> evidence(
+            Instant now, MemberView member, @Nullable Instant expiry, @Nullable Step step) {
         return () -> {
-            Evidence evidence =
-                    new Evidence().with("expires_at", expiry).with("step", step == null ? null : step.name());
+            MemberReading reading = member.page();
+            Evidence evidence = new Evidence()
+                    .with("expires_at", expiry)
+                    .with("step", step == null ? null : step.name())
+                    .with("says", reading == null ? null : reading.complaint());
             return expiry == null
                     ? evidence.get()
                     : evidence.seconds("seconds_left", Duration.between(now, expiry))

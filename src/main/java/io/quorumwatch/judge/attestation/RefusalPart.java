@@ -98,7 +98,13 @@ final class RefusalPart {
         switch (event.kind()) {
             case REFUSED_BY_PEER -> refuse(view, event, event.member(), peer);
             case PEER_REFUSED, TICKET_EXPIRED, SECRET_REFUSED -> refuse(view, event, peer, event.member());
-            case QUOTE_EXPIRED -> hint(view, event, event.member());
+            case QUOTE_EXPIRED -> {
+                hint(view, event, event.member());
+                if (!plan.inCommittee(event.member())) {
+                    // The servers log only an id for a client, so its own log is the only record of the refusal.
+                    refuse(view, event, event.member(), peer);
+                }
+            }
             case IMAGE_REFUSED, CLOCK_OFF ->
                 hint(view, event, peer != null && view.member(peer) != null ? peer : event.member());
             default -> {}

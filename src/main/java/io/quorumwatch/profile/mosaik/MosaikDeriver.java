@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.mosaik;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.config.ClusterConfig;
@@ -45,6 +46,7 @@ public final class MosaikDeriver implements Deriver {
     private final Duration electionTimeout;
     private final long groupsPerInstance;
     private final GroupLearner learner;
+    private final TicketExpiries tickets;
     private final Map<String, Map<String, LeaderTracker>> trackers = new HashMap<>();
 
     /**
@@ -62,6 +64,7 @@ public final class MosaikDeriver implements Deriver {
         this.electionTimeout = cluster.parameters().duration("election-timeout", ELECTION_TIMEOUT);
         this.groupsPerInstance = profile.settings().getOrDefault("min-groups-per-instance", 0L);
         this.learner = new GroupLearner(groupsPerInstance);
+        this.tickets = new TicketExpiries(profile, poll);
     }
 
     @Override
@@ -70,8 +73,21 @@ public final class MosaikDeriver implements Deriver {
         Set<String> shown = Instances.on(page, documentedFamilies);
         instance.told(shown);
         Instances instances = new Instances(shown, instance.name());
+        TicketExpiries.Expiry expiry = tickets.update(member, page, instances.scope(), look.answeredAt());
+        String holder = expiry.unmonitoredPeer() == null
+                ? null
+                : "the earliest ticket expiry is that of unmonitored peer " + expiry.unmonitoredPeer();
+        Signals.Builder signals = new Signals.Builder();
+        signals.set(Signal.ATTESTATION_EXPIRY, expiry.at());
         if (!groupRoles.contains(look.member().role())) {
-            return new Derivation(new Scope(instances.scope(), List.of()), Signals.NONE, null, page.network());
+            return new Derivation(
+                    new Scope(instances.scope(), List.of()),
+                    signals.build(),
+                    null,
+                    page.network(),
+                    Map.of(),
+                    holder,
+                    false);
         }
         SortedMap<String, GroupPage> groups = GroupPage.of(page);
         if (restarted) {
@@ -94,7 +110,7 @@ public final class MosaikDeriver implements Deriver {
         boolean hasCollectionsOnly =
                 groupsPerInstance == 0 && group == null && !instances.foreign() && !groups.isEmpty();
         boolean inGroup = !scope.isEmpty() || instances.showCommittee(page) || hasCollectionsOnly;
-        Signals.Builder signals = new Signals.Builder();
+
         signals.set(Signal.IN_GROUP, inGroup ? 1 : 0);
         signals.set(Signal.ROUNDS_FINALIZED, instances.foreign() ? Double.NaN : rounds(page, groups));
         if (inGroup || !groups.isEmpty()) {
@@ -107,11 +123,21 @@ public final class MosaikDeriver implements Deriver {
                 new Scope(instances.scope(), scope),
                 signals.build(),
                 label(member, group, scope, instances),
-                page.network());
+                page.network(),
+                Map.of(),
+                holder,
+                false);
+    }
+
+    @Override
+    public MemberReading enrich(MemberReading reading, Look look, PageIndex page) {
+        tickets.identify(reading);
+        return reading;
     }
 
     @Override
     public void keepOnly(Set<String> members) {
+        tickets.keepOnly(members);
         trackers.keySet().removeIf(member -> {
             boolean left = !members.contains(member);
             if (left) {

@@ -169,7 +169,7 @@ class KnownLinesTest {
     /** Lines that resemble known ones; none of them means anything. */
     static final List<String> LOOKALIKES = List.of(
             " INFO zipnet_node::roles::server: note about=\"round finalized round=9\"",
-            " INFO zipnet_node::roles::server: a round finalized early round=9",
+            " INFO zipnet_node::roles::server: no round finalized yet round=9",
             " INFO zipnet_node::roles::server: Round finalized round=9",
             " INFO my::jobs: joining group=5d0c91e7a2",
             " INFO my::jobs: following leader=4c210e8340 new_term=5",

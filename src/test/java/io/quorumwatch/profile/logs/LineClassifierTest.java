@@ -9,6 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LineClassifierTest {
@@ -133,5 +134,32 @@ class LineClassifierTest {
         assertThat(rule("x: error=GroupWrongOne")).isEqualTo(CAPITAL);
         assertThat(rule("x: error=Group::WrongOne(3)")).isEqualTo(CAPITAL);
         assertThat(rule("x: error=is_WrongOne")).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        INFO x: round finalized                          | true
+        INFO x: server: round finalized round=4          | true
+        INFO x: [acme] our round finalized early         | true
+        INFO x: no clients: round finalized              | true
+        INFO x: no round finalized for 20s               | false
+        INFO x: 20s since the last round finalized       | false
+        INFO x: background finalized                     | false
+        INFO x: round finalized=false                    | false
+        INFO x: rejected payload="round finalized"       | false
+        WARN x: round finalized                          | false
+        """)
+    void aPhraseMatchesAnywhereInTheMessageAtItsLevels(String line, boolean matches) {
+        LineRule phrase = new LineRule(
+                EventKind.ROUND_FINALIZED,
+                LineRule.By.PHRASE,
+                "round finalized",
+                null,
+                List.of(),
+                "round-finalized",
+                List.of("INFO"));
+
+        assertThat(new LineClassifier(List.of(phrase)).ruleOf(LineParser.parse("2026-04-18T21:33:01Z  " + line)))
+                .isEqualTo(matches ? phrase : null);
     }
 }
