@@ -1,10 +1,13 @@
 package io.quorumwatch.judge.universe;
 
 import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -38,6 +41,9 @@ final class HitLedger {
     private final Map<String, Boolean> beating = new HashMap<>();
     private final Set<String> heard = new TreeSet<>();
 
+    /** When each cluster last began to have a stopped or refused member. That explains a page without the universe. */
+    private final Map<String, Instant> localFaultSince = new HashMap<>();
+
     /**
      * One condition of one subject that pages.
      *
@@ -52,6 +58,9 @@ final class HitLedger {
      * @return whether it may change what is said of the universe: a trouble came or went, or the cluster is heard of for the first time
      */
     boolean hear(Verdict verdict) {
+        if (isLocalFault(verdict)) {
+            localFaultSince.merge(verdict.watched(), verdict.since(), Instants::later);
+        }
         if (!CONCERNS.contains(verdict.concern())) {
             return false;
         }
@@ -64,7 +73,7 @@ final class HitLedger {
         Topic what = verdict.topic();
         Trouble before = known.get(what);
         if (verdict.firing() && verdict.severity().pages()) {
-            if (before != null || known.size() < MOST) {
+            if (before != null || (known.size() < MOST && !followsLocalFault(verdict))) {
                 known.put(what, new Trouble(before == null ? verdict.since() : before.since(), verdict.at()));
                 news |= before == null;
             }
@@ -75,6 +84,18 @@ final class HitLedger {
             news |= known.remove(what) != null;
         }
         return news;
+    }
+
+    private static boolean isLocalFault(Verdict verdict) {
+        return verdict.firing()
+                && (Condition.ATTESTATION_REFUSED.isOf(verdict)
+                        || (Condition.MEMBER_DOWN.isOf(verdict)
+                                && ScrapeFailure.REFUSED.word().equals(verdict.text("failure"))));
+    }
+
+    private boolean followsLocalFault(Verdict page) {
+        Instant fault = localFaultSince.get(page.watched());
+        return fault != null && Duration.between(fault, page.since()).abs().compareTo(TOGETHER) <= 0;
     }
 
     private static boolean blind(Verdict verdict) {
@@ -93,6 +114,7 @@ final class HitLedger {
     void forget(Collection<String> leaving) {
         leaving.forEach(troubles::remove);
         leaving.forEach(beating::remove);
+        leaving.forEach(localFaultSince::remove);
         heard.removeAll(leaving);
     }
 

@@ -328,4 +328,13 @@ class UniversePanelTest {
         }
         assertThat(once).hasSize(2);
     }
+
+    @Test
+    void aPageWithALocalCauseDoesNotImplicateTheUniverse() {
+        says(0, "acme", Concern.ATTESTATION, "attestation-refused", VerdictState.FIRING, Severity.WARNING);
+        says(24, "acme", Concern.ROUND, "round-stall", VerdictState.FIRING, Severity.PAGE);
+        says(54, "beta", Concern.ROUND, "round-stall", VerdictState.FIRING, Severity.PAGE);
+
+        assertThat(standing.values()).isNotEmpty().noneMatch(Verdict::firing);
+    }
 }
