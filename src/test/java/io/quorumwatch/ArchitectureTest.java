@@ -66,10 +66,11 @@ class ArchitectureTest {
     @Test
     void theDataGoOneWay() {
         onlyKnows("source", "bus", "config", "disk", "time");
-        onlyKnows("profile", "bus", "catalogue", "config", "judge", "source", "time");
-        onlyKnows("judge", "bus", "catalogue", "config", "time");
-        onlyKnows("desk", "bus", "catalogue", "config", "disk", "time");
-        onlyKnows("face", "bus", "catalogue", "config", "time", "desk");
+        onlyKnows("profile", "bus", "catalogue", "config", "judge", "source", "state", "time");
+        onlyKnows("state", "bus", "catalogue", "config", "time");
+        onlyKnows("judge", "state", "bus", "catalogue", "config", "time");
+        onlyKnows("desk", "state", "bus", "catalogue", "config", "disk", "time");
+        onlyKnows("face", "state", "bus", "catalogue", "config", "time", "desk");
     }
 
     @Test
@@ -86,8 +87,8 @@ class ArchitectureTest {
 
     @Test
     void causesAreFoundByEvidenceAlone() {
-        onlyKnows("desk.evidence", "bus", "catalogue", "config", "time");
-        onlyKnows("desk.diagnosis", "bus", "catalogue", "config", "time", "desk.evidence");
+        onlyKnows("desk.evidence", "state", "bus", "catalogue", "config", "time");
+        onlyKnows("desk.diagnosis", "state", "bus", "catalogue", "config", "time", "desk.evidence");
     }
 
     @Test

@@ -5,9 +5,10 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -83,13 +84,13 @@ public final class EventLog extends VerticleBase {
 
         private Cluster(EventBus bus, String name) {
             consumers = List.of(
-                    bus.<MemberReading>localConsumer(Addresses.reading(name), message -> look(message.body())),
+                    ClusterStates.subscribe(bus, name, this::look),
                     bus.<Verdict>localConsumer(Addresses.verdict(name), message -> log(verdicts.take(message.body()))),
                     bus.<LogEvent>localConsumer(Addresses.event(name), message -> log(LogStory.of(message.body()))));
         }
 
-        private void look(MemberReading reading) {
-            log(looks.take(reading, condition -> verdicts.stateOf(reading.member(), condition)));
+        private void look(ClusterState state) {
+            log(looks.take(state, condition -> verdicts.stateOf(state.reading().member(), condition)));
         }
     }
 

@@ -11,6 +11,9 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.desk.health.Committee;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ClusterStates;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
@@ -77,11 +80,11 @@ class EventLogVertxTest {
     }
 
     private void fail(String cluster) {
-        vertx.eventBus()
-                .publish(
-                        Addresses.reading(cluster),
-                        MemberReading.failed(
-                                cluster, "a", "committee", Instant.EPOCH, Instant.EPOCH, ScrapeFailure.REFUSED, false));
+        ClusterState state =
+                ClusterState.initial(Committee.named(cluster, List.of(Committee.member("a", "committee"))));
+        ClusterStates.publisher(vertx.eventBus())
+                .accept(state.with(MemberReading.failed(
+                        cluster, "a", "committee", Instant.EPOCH, Instant.EPOCH, ScrapeFailure.REFUSED, false)));
     }
 
     private void doubt() {
