@@ -3,18 +3,10 @@ package io.quorumwatch.assembly;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernWatcher;
-import io.quorumwatch.judge.attestation.AttestationWatcher;
-import io.quorumwatch.judge.bond.BondWatcher;
-import io.quorumwatch.judge.discovery.DiscoveryWatcher;
-import io.quorumwatch.judge.escalation.EscalationWatcher;
-import io.quorumwatch.judge.leader.LeaderWatcher;
-import io.quorumwatch.judge.member.MemberWatcher;
-import io.quorumwatch.judge.message.MessageWatcher;
-import io.quorumwatch.judge.raft.RaftLagWatcher;
-import io.quorumwatch.judge.round.RoundFinalityTimer;
+import io.quorumwatch.judge.panel.Concerns;
 import io.quorumwatch.judge.universe.UniverseWatcher;
 import io.quorumwatch.judge.watcher.SelfWatcher;
-import io.quorumwatch.judge.watcher.SightWatcher;
+import io.quorumwatch.state.ClusterStateTracker;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -26,22 +18,15 @@ import java.util.Map;
 /** Who judges: a verticle for each concern. */
 public final class Judges {
 
+    private final ClusterStateTracker tracker;
     private final List<ConcernWatcher> watchers;
     private final UniverseWatcher universes;
     private final SelfWatcher self;
 
     public Judges(AgentClock clock) {
-        watchers = List.of(
-                new LeaderWatcher(clock, List.of()),
-                new BondWatcher(clock, List.of()),
-                new RaftLagWatcher(clock, List.of()),
-                new RoundFinalityTimer(clock, List.of()),
-                new MemberWatcher(clock, List.of()),
-                new DiscoveryWatcher(clock, List.of()),
-                new AttestationWatcher(clock, List.of()),
-                new EscalationWatcher(clock, List.of()),
-                new MessageWatcher(clock, List.of()),
-                new SightWatcher(clock, List.of()));
+        tracker = new ClusterStateTracker(clock);
+        watchers = Concerns.watchers(clock);
+        watchers.forEach(ConcernWatcher::useSharedState);
         universes = new UniverseWatcher(clock, List.of());
         self = new SelfWatcher(clock);
     }
@@ -50,6 +35,7 @@ public final class Judges {
         List<Deployable> verticles = new ArrayList<>(watchers);
         verticles.add(universes);
         verticles.add(self);
+        verticles.add(tracker);
         return verticles;
     }
 
@@ -62,15 +48,24 @@ public final class Judges {
     }
 
     /** Judges these clusters from now on. */
-    Future<Void> watch(List<WatchPlan> plans) {
+    public Future<Void> watch(List<WatchPlan> plans) {
         List<Future<Void>> changes = new ArrayList<>();
         watchers.forEach(watcher -> changes.add(watcher.watch(plans)));
         changes.add(universes.watch(plans));
+        changes.add(tracker.watch(plans));
         return Future.join(changes).mapEmpty();
     }
 
     /** The judge of the agent itself. */
     public SelfWatcher self() {
         return self;
+    }
+
+    /** Completes once the verdicts for all readings published before this call have been published. */
+    public Future<Void> flush() {
+        return tracker.flush()
+                .compose(tracked -> Future.join(
+                        watchers.stream().map(ConcernWatcher::flushEvaluations).toList()))
+                .mapEmpty();
     }
 }

@@ -5,64 +5,67 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.ClusterTerms;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.judge.MemberView.Sight;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One cluster as the looks at its members have shown it; the ground that all rules stand on. */
+/** The queries that rules make on the current {@link ClusterState}. It keeps no history of its own. */
 public final class ClusterView {
 
-    private WatchPlan plan;
     private final Map<String, MemberView> members = new LinkedHashMap<>();
-    private final List<MemberView> committee = new ArrayList<>();
-    private final ActingMajority acting = new ActingMajority();
-    private final Strangers strangers = new Strangers();
+    private List<MemberView> committee = List.of();
+    private ClusterState state;
 
     public ClusterView(WatchPlan plan) {
-        this.plan = plan;
-        change(plan);
+        state = ClusterState.initial(plan);
+        rebuild();
     }
 
-    /** Takes over a plan with other members; what was seen of those that are the same stays seen. */
-    void change(WatchPlan changed) {
-        plan = changed;
+    /** Moves on to the next state. */
+    void show(ClusterState next) {
+        boolean sameMembers = next.plan() == state.plan() && next.membership() == state.membership();
+        state = next;
+        if (sameMembers) {
+            Iterator<ObservedMember> observed = next.members().iterator();
+            members.values().forEach(view -> view.show(observed.next()));
+        } else {
+            rebuild();
+        }
+    }
+
+    private void rebuild() {
         Map<String, MemberView> before = Map.copyOf(members);
         members.clear();
-        committee.clear();
-        for (MemberConfig member : changed.members()) {
+        for (ObservedMember member : state.members()) {
             MemberView known = before.get(member.name());
-            MemberView view = known != null && known.isOf(member)
-                    ? known
-                    : new MemberView(member, changed.inCommittee(member.name()), changed.staleAfter());
+            MemberView view = known != null && known.isOf(member.config()) ? known : new MemberView(member);
+            view.show(member);
+            view.show(state.membership());
             members.put(member.name(), view);
-            if (view.inCommittee()) {
-                committee.add(view);
-            }
         }
+        committee = members.values().stream().filter(MemberView::inCommittee).toList();
     }
 
-    /** Takes a reading in. One of a member that is not configured is left out: it came too late. */
-    void accept(MemberReading reading) {
-        MemberView member = members.get(reading.member());
-        if (member != null) {
-            member.accept(reading);
-            if (member.inCommittee()) {
-                acting.read(member, reading, plan.terms().pollEvery());
-                strangers.read(reading, members.keySet());
-            }
-        }
+    /** The state that this view shows. */
+    public ClusterState state() {
+        return state;
     }
 
     public WatchPlan plan() {
-        return plan;
+        return state.plan();
+    }
+
+    private @Nullable MemberView viewOf(@Nullable ObservedMember member) {
+        return member == null ? null : members.get(member.name());
     }
 
     /** All members, in the order of the configuration. */
@@ -85,16 +88,7 @@ public final class ClusterView {
      * when it is none of ours.
      */
     public @Nullable MemberView named(String nameOrIdentity) {
-        MemberView member = members.get(nameOrIdentity);
-        if (member == null) {
-            for (MemberView each : members.values()) {
-                MemberReading page = each.page();
-                if (page != null && nameOrIdentity.equals(page.identity())) {
-                    return each;
-                }
-            }
-        }
-        return member;
+        return viewOf(state.resolve(nameOrIdentity));
     }
 
     /** Counts the members of the committee that match. */
@@ -123,46 +117,13 @@ public final class ClusterView {
      */
     public List<MemberView> leaders(Instant now) {
         List<MemberView> leaders = new ArrayList<>(2);
-        Instant lastBegan = Instant.MIN;
-        for (MemberView member : committee) {
-            if (leads(member, now) && !isSameAsOne(leaders, member)) {
-                leaders.add(member);
-                lastBegan = Instants.later(lastBegan, member.leadsSince());
-            }
-        }
-        if (leaders.size() > 1) {
-            Instant togetherFrom = lastBegan;
-            leaders.removeIf(leader -> leader.pageIsBefore(togetherFrom));
-        }
+        state.leaders(now).forEach(name -> leaders.add(members.get(name)));
         return leaders;
-    }
-
-    /** Whether the very process is among them under another name: two addresses that lead to one member are no two leaders. */
-    private static boolean isSameAsOne(List<MemberView> others, MemberView member) {
-        for (MemberView other : others) {
-            if (member.isSameProcess(other)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean leads(MemberView member, Instant now) {
-        return member.signals().isTrue(Signal.LEADS) && member.joined(now);
     }
 
     /** The one member that leads, or null when there is none, or another one's page may still say so. */
     public @Nullable MemberView singleLeader(Instant now) {
-        MemberView leader = null;
-        for (MemberView member : committee) {
-            if (leads(member, now) && (leader == null || !member.isSameProcess(leader))) {
-                if (leader != null) {
-                    return null;
-                }
-                leader = member;
-            }
-        }
-        return leader;
+        return viewOf(state.soleLeader(now));
     }
 
     /** Whether those who vote are in their majority seen with their group. */
@@ -180,7 +141,7 @@ public final class ClusterView {
      * nobody else can lead who commits, and of those that are configured and gone some have no vote any more.
      */
     public boolean majorityActs(Instant now) {
-        return acting.isProven(now, this);
+        return state.majorityCommits(now);
     }
 
     /** Whether those of whom this is so have a majority of the votes. */
@@ -190,7 +151,7 @@ public final class ClusterView {
 
     /** How many votes there are. Where the operator has said their number, learners may be left out of it already. */
     public int votes() {
-        return Math.min(committeeSize(), count(member -> !member.learns()) + unnamed());
+        return state.membership().votes();
     }
 
     /** How many members the committee has beside those that are configured; they are never looked at. */
@@ -200,18 +161,12 @@ public final class ClusterView {
 
     /** How many members the committee has: as the operator says, or else those that are configured and whoever else they have bonds to. */
     public int committeeSize() {
-        int size = plan.terms().committeeSize();
-        return plan.saysCommitteeSize() ? size : size + strangers.count(count(member -> member.page() == null));
+        return state.membership().size();
     }
 
     /** Whether every member has been looked at. */
     public boolean allLooked() {
-        for (MemberView member : members.values()) {
-            if (member.hasPage() && !member.looked()) {
-                return false;
-            }
-        }
-        return true;
+        return state.allScraped();
     }
 
     /** Why nothing can be said about the committee as a whole, or null when something can. */
@@ -268,11 +223,6 @@ public final class ClusterView {
 
     /** The next time at which something that was seen is not believed any more if no look comes; {@link Instant#MAX} for never. */
     Instant nextStale(Instant now) {
-        Instant next = acting.nextEnd(now);
-        for (MemberView member : members.values()) {
-            Instant stale = member.nextStale(now);
-            next = Instants.earlier(next, stale);
-        }
-        return next;
+        return state.nextExpiry(now);
     }
 }

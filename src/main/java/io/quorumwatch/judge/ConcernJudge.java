@@ -10,6 +10,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConcernJudge {
 
-    /** How often whoever lets it judge has what stands said again (design, section 5). */
+    /** How often whoever lets it judge has what stands said again. */
     public static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
     /** The reason of the last verdict about a subject that is watched no more. */
@@ -38,6 +39,8 @@ public final class ConcernJudge {
     private AgentDoubt doubt = AgentDoubt.NONE;
     /** The {@link Rules#figuresMoved} of what was said last of all that stands. */
     private long figuresSaid;
+
+    private boolean committeeChanged;
 
     public ConcernJudge(WatchPlan plan, Rules rules) {
         this.plan = plan;
@@ -64,10 +67,30 @@ public final class ConcernJudge {
         timelines.resume(new Resumption(own, seenUntil, plan.tellsAfter(), rules::timeToShow));
     }
 
-    /** Takes a reading in; says nothing yet. */
+    /** Takes a reading in and derives the cluster state from it; says nothing yet. */
     public void read(MemberReading reading) {
-        view.accept(reading);
-        rules.read(view, reading);
+        if (view.member(reading.member()) != null) {
+            show(view.state().with(reading));
+        }
+    }
+
+    /**
+     * Takes in a state that was derived once for all concerns. New rules must not see members whose readings they missed, so the state is
+     * adopted only after they have had a reading of each member, and only if it is based on the same plan.
+     */
+    public void read(ClusterState shared) {
+        if (shared.plan() == plan && view.allLooked()) {
+            show(shared);
+        } else {
+            read(shared.reading());
+        }
+    }
+
+    private void show(ClusterState state) {
+        List<MemberView> before = view.committee();
+        view.show(state);
+        committeeChanged |= !before.equals(view.committee());
+        rules.read(view, state.reading());
     }
 
     /** Whether what logs say matters to it. */
@@ -114,7 +137,7 @@ public final class ConcernJudge {
      */
     public List<Verdict> change(WatchPlan changed, Instant now) {
         plan = changed;
-        view.change(changed);
+        view.show(view.state().withPlan(changed));
         rules.change(
                 changed, changed.members().stream().map(MemberConfig::name).collect(Collectors.toUnmodifiableSet()));
         List<Verdict> changes = new ArrayList<>();
@@ -197,6 +220,10 @@ public final class ConcernJudge {
     private void assess(Instant now, Collection<Verdict> out, boolean all) {
         timelines.beginAssessment();
         rules.assess(now, view, new Assessment(view, timelines, doubt, now, out, all));
+        if (committeeChanged) {
+            committeeChanged = false;
+            sayLastWords((condition, subject, timeline) -> !timelines.isNamed(timeline), now, out);
+        }
         timelines.forgetUnnamed();
         for (Verdict left : timelines.leftMeanwhile(now)) {
             ConditionSpec condition = plan.condition(left.condition());

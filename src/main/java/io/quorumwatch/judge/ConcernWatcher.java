@@ -6,6 +6,8 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Instants;
@@ -19,10 +21,13 @@ import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +45,13 @@ public abstract class ConcernWatcher extends VerticleBase {
     private final PauseDetector ownPause = new PauseDetector(HEARTBEAT_STEP);
     private final Function<WatchPlan, Rules> rules;
     private final Map<String, JudgedCluster> clusters = new HashMap<>();
-    private List<WatchPlan> plans;
+    private final TreeSet<JudgedCluster> deadlines =
+            new TreeSet<>(Comparator.comparing(JudgedCluster::queuedFor).thenComparing(JudgedCluster::verdicts));
+    private final List<WatchPlan> initialPlans;
+    /** Every watched cluster, including those that have no condition of this concern. */
+    private Map<String, WatchPlan> plans = Map.of();
+
+    private boolean sharedState;
     private @Nullable Alarm alarm;
     private Instant armedFor = Instant.MAX;
 
@@ -62,8 +73,26 @@ public abstract class ConcernWatcher extends VerticleBase {
      */
     protected ConcernWatcher(AgentClock clock, List<WatchPlan> plans, Function<WatchPlan, Rules> rules) {
         this.clock = clock;
-        this.plans = List.copyOf(plans);
+        this.initialPlans = List.copyOf(plans);
         this.rules = rules;
+    }
+
+    /**
+     * Makes this watcher use the states that a {@link io.quorumwatch.state.ClusterStateTracker} publishes, instead of deriving its own from
+     * the readings. Call it before deployment.
+     */
+    public final void useSharedState() {
+        sharedState = true;
+    }
+
+    /** New rules of this watcher's concern, the same that it evaluates itself. */
+    public final Rules newRulesFor(WatchPlan plan) {
+        return rules.apply(plan);
+    }
+
+    /** Completes once the messages published before this call have been evaluated. May be called from any thread. */
+    public final Future<Void> flushEvaluations() {
+        return OnContext.run(context, Future::succeededFuture);
     }
 
     @Override
@@ -73,7 +102,7 @@ public abstract class ConcernWatcher extends VerticleBase {
         heartbeat = new PollLoop(timers, clock, HEARTBEAT_STEP, this::beat);
         heartbeat.start(PollLoop.phaseOf(getClass().getSimpleName(), HEARTBEAT_STEP));
         doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, message -> doubt(message.body()));
-        return change(plans);
+        return change(initialPlans);
     }
 
     @Override
@@ -87,6 +116,7 @@ public abstract class ConcernWatcher extends VerticleBase {
         List<Future<Void>> closing = new ArrayList<>();
         clusters.values().forEach(watched -> closing.add(watched.unregister()));
         clusters.clear();
+        deadlines.clear();
         if (doubts != null) {
             closing.add(doubts.unregister());
         }
@@ -117,51 +147,59 @@ public abstract class ConcernWatcher extends VerticleBase {
     }
 
     private Future<Void> change(List<WatchPlan> newPlans) {
+        Map<String, WatchPlan> before = new HashMap<>(plans);
+        plans = newPlans.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan, (first, second) -> first));
         List<Future<Void>> leaving = new ArrayList<>();
         for (WatchPlan plan : newPlans) {
+            if (before.remove(plan.watched()) == plan) {
+                continue;
+            }
             JudgedCluster present = clusters.get(plan.watched());
-            if (present != null && present.plan() != plan && present.plan().canGoOnBy(plan)) {
+            if (present != null && present.plan().canGoOnBy(plan)) {
                 Instant now = now();
                 say(present, present.change(plan, now), now);
+            } else {
+                leaving.add(remove(plan.watched(), stood.containsKey(plan.watched()) ? plan : null));
+                add(plan);
             }
         }
-        clusters.values().removeIf(watched -> {
-            boolean leaves = !newPlans.contains(watched.plan());
-            if (leaves) {
-                WatchPlan successor = stood.containsKey(watched.plan().watched()) ? successor(watched, newPlans) : null;
-                watched.judge()
-                        .leave(successor, clock.wall())
-                        .forEach(verdict -> vertx.eventBus().publish(watched.verdicts(), verdict));
-                leaving.add(watched.unregister());
-            }
-            return leaves;
-        });
-        for (WatchPlan plan : newPlans) {
-            Rules fresh = clusters.containsKey(plan.watched()) ? null : rules.apply(plan);
-            if (fresh != null && plan.concerns().contains(fresh.concern())) {
-                ConcernJudge judge = new ConcernJudge(plan, fresh);
-                List<Verdict> standing = stood.get(plan.watched());
-                if (standing != null) {
-                    judge.resume(standing, seenUntil, clock.wall());
-                }
-                clusters.put(plan.watched(), listen(plan, judge));
-            }
-        }
-        plans = List.copyOf(newPlans);
+        before.keySet().forEach(name -> leaving.add(remove(name, null)));
         stood = newPlans.isEmpty() ? stood : Map.of();
         return Future.join(leaving).mapEmpty();
     }
 
-    private static @Nullable WatchPlan successor(JudgedCluster watched, List<WatchPlan> newPlans) {
-        return newPlans.stream()
-                .filter(plan -> plan.watched().equals(watched.plan().watched()))
-                .findFirst()
-                .orElse(null);
+    private void add(WatchPlan plan) {
+        Rules fresh = rules.apply(plan);
+        if (plan.concerns().contains(fresh.concern())) {
+            ConcernJudge judge = new ConcernJudge(plan, fresh);
+            List<Verdict> standing = stood.get(plan.watched());
+            if (standing != null) {
+                judge.resume(standing, seenUntil, clock.wall());
+            }
+            clusters.put(plan.watched(), listen(plan, judge));
+        }
+    }
+
+    private Future<Void> remove(String cluster, @Nullable WatchPlan successor) {
+        JudgedCluster watched = clusters.remove(cluster);
+        if (watched == null) {
+            return Future.succeededFuture();
+        }
+        deadlines.remove(watched);
+        watched.judge()
+                .leave(successor, clock.wall())
+                .forEach(verdict -> vertx.eventBus().publish(watched.verdicts(), verdict));
+        return watched.unregister();
     }
 
     private JudgedCluster listen(WatchPlan plan, ConcernJudge judge) {
-        MessageConsumer<MemberReading> readings = vertx.eventBus()
-                .localConsumer(Addresses.reading(plan.watched()), message -> read(plan.watched(), message.body()));
+        MessageConsumer<?> readings = sharedState
+                ? ClusterStates.subscribe(
+                        vertx.eventBus(), plan.watched(), state -> read(plan.watched(), state.reading(), state))
+                : vertx.eventBus()
+                        .<MemberReading>localConsumer(
+                                Addresses.reading(plan.watched()),
+                                message -> read(plan.watched(), message.body(), null));
         MessageConsumer<LogEvent> events = judge.hearsEvents()
                 ? vertx.eventBus()
                         .localConsumer(Addresses.event(plan.watched()), message -> hear(plan.watched(), message.body()))
@@ -169,7 +207,7 @@ public abstract class ConcernWatcher extends VerticleBase {
         return new JudgedCluster(plan, judge, clock.nanos(), readings, events);
     }
 
-    private void read(String cluster, MemberReading reading) {
+    private void read(String cluster, MemberReading reading, @Nullable ClusterState shared) {
         JudgedCluster watched = clusters.get(cluster);
         if (watched == null) {
             return;
@@ -180,7 +218,11 @@ public abstract class ConcernWatcher extends VerticleBase {
         }
         // An answer is a little older than the clock when it has waited for this loop, but never younger.
         Instant now = Instants.later(wall, reading.answeredAt());
-        watched.judge().read(reading);
+        if (shared == null) {
+            watched.judge().read(reading);
+        } else {
+            watched.judge().read(shared);
+        }
         say(watched, watched.judge(now, clock.nanos()), now);
     }
 
@@ -224,14 +266,17 @@ public abstract class ConcernWatcher extends VerticleBase {
     private void ring() {
         Instant now = now();
         armedFor = Instant.MAX;
-        Instant next = Instant.MAX;
-        for (JudgedCluster watched : clusters.values()) {
+        for (JudgedCluster watched : deadlines.stream()
+                .takeWhile(each -> !each.queuedFor().isAfter(now))
+                .toList()) {
             if (!watched.next().isAfter(now)) {
                 say(watched, watched.judge().judge(now), now);
             }
-            next = Instants.earlier(next, watched.next());
+            enqueue(watched);
         }
-        arm(next);
+        if (!deadlines.isEmpty()) {
+            arm(deadlines.first().queuedFor());
+        }
     }
 
     private void beat() {
@@ -256,7 +301,17 @@ public abstract class ConcernWatcher extends VerticleBase {
         for (Verdict verdict : verdicts) {
             vertx.eventBus().publish(watched.verdicts(), verdict);
         }
-        arm(watched.lookAhead(now));
+        Instant next = watched.lookAhead(now);
+        if (next.isBefore(watched.queuedFor())) {
+            enqueue(watched);
+            arm(next);
+        }
+    }
+
+    private void enqueue(JudgedCluster watched) {
+        deadlines.remove(watched);
+        watched.queueFor(watched.next());
+        deadlines.add(watched);
     }
 
     /** Only ever moves the alarm forward: one that rings too early finds nothing due and sets itself anew. */

@@ -2,13 +2,10 @@ package io.quorumwatch.judge;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.LogEvent;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.time.PollLoop;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.MessageConsumer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,18 +13,13 @@ import org.jspecify.annotations.Nullable;
 /** One cluster's judge, its ears on the bus, and when it must be asked again. Used by its watcher alone. */
 final class JudgedCluster {
 
-    /** The first heartbeat does not wait for its turn: whoever listens wants to know what stands soon. */
-    private static final Duration FIRST_HEARTBEAT_WITHIN = Duration.ofSeconds(1);
-
-    private static final long HEARTBEAT_NANOS = ConcernJudge.HEARTBEAT.toNanos();
-
     private WatchPlan plan;
     private final ConcernJudge judge;
     private final String verdicts;
-    private final MessageConsumer<MemberReading> readings;
+    private final MessageConsumer<?> readings;
     private final @Nullable MessageConsumer<LogEvent> events;
-    private final long firstBeat;
-    private long nextBeat;
+    private final HeartbeatSchedule heartbeats;
+    private Instant queuedFor = Instant.MAX;
     private Instant next = Instant.MAX;
 
     /**
@@ -38,17 +30,14 @@ final class JudgedCluster {
             WatchPlan plan,
             ConcernJudge judge,
             long now,
-            MessageConsumer<MemberReading> readings,
+            MessageConsumer<?> readings,
             @Nullable MessageConsumer<LogEvent> events) {
         this.plan = plan;
         this.judge = judge;
         this.readings = readings;
         this.events = events;
         verdicts = Addresses.verdict(plan.watched());
-        long phase = PollLoop.phaseOf(plan.watched() + judge.concern(), ConcernJudge.HEARTBEAT)
-                .toNanos();
-        firstBeat = now + phase;
-        nextBeat = now + phase % FIRST_HEARTBEAT_WITHIN.toNanos();
+        heartbeats = new HeartbeatSchedule(plan.watched(), judge, now);
     }
 
     WatchPlan plan() {
@@ -88,21 +77,21 @@ final class JudgedCluster {
      * @param nanos the monotonic time
      */
     List<Verdict> judge(Instant now, long nanos) {
-        if (!judge.owesFigures()) {
-            return judge.judge(now);
-        }
-        nextBeat = nanos + HEARTBEAT_NANOS;
-        return judge.heartbeat(now);
+        return heartbeats.takeEarly(nanos) ? judge.heartbeat(now) : judge.judge(now);
     }
 
     /** Takes the heartbeat that is due; returns whether one was. */
     boolean takeBeat(long now) {
-        if (now - nextBeat < 0) {
-            return false;
-        }
-        long beats = Math.floorDiv(now - firstBeat, HEARTBEAT_NANOS);
-        nextBeat = firstBeat + (beats + 1) * HEARTBEAT_NANOS;
-        return true;
+        return heartbeats.takeDue(now);
+    }
+
+    /** Its position in the watcher's deadline queue, which is never later than {@link #next()}. */
+    Instant queuedFor() {
+        return queuedFor;
+    }
+
+    void queueFor(Instant deadline) {
+        queuedFor = deadline;
     }
 
     Future<Void> unregister() {

@@ -4,16 +4,13 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.journal.ClusterMemory;
-import io.quorumwatch.judge.universe.UniversePanel;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.OwnInstance;
 import io.quorumwatch.profile.definition.Profile;
-import io.quorumwatch.time.Instants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,11 +36,12 @@ public final class Replay {
     private final List<ReplayedCluster> clusters = new ArrayList<>();
     private List<Maintenance> declared = List.of();
     private Instant restartAt = Instant.MAX;
-    private final UniversePanel universes;
-    private final Set<String> sharingUniverses;
+
     private final boolean readsLogs;
     private Consumer<? super MemberReading> readings = reading -> {};
     private Consumer<? super String> remarks = remark -> {};
+    private @Nullable Consumer<? super HealthChange> health;
+    private @Nullable Consumer<? super AdviceChange> advice;
 
     /**
      * What of a recording is to be seen.
@@ -68,11 +66,11 @@ public final class Replay {
 
     public Replay(List<ClusterConfig> clusters, Profiles profiles, Sight sight) {
         readsLogs = sight.logs();
-        List<WatchPlan> plans = new ArrayList<>();
+
         for (ClusterConfig cluster : clusters) {
             Profile profile = profiles.profile(cluster);
             WatchPlan plan = WatchPlan.of(cluster, profile.voters(), profile.thresholds());
-            plans.add(plan);
+
             Predicate<String> anothersInstance = OwnInstance.ofOthers(cluster, () -> clusters);
             fresh.add(() -> new ReplayedCluster(
                     cluster,
@@ -82,8 +80,6 @@ public final class Replay {
                     sight.of(profile)));
         }
         fresh.forEach(cluster -> this.clusters.add(cluster.get()));
-        universes = new UniversePanel(plans);
-        sharingUniverses = Set.copyOf(universes.clusters());
     }
 
     /** This work is declared on the clusters. */
@@ -110,6 +106,16 @@ public final class Replay {
     /** Also says, a sentence each, what of a recording was not judged although somebody may have meant it to be. */
     public void showRemarks(Consumer<? super String> consumer) {
         remarks = consumer;
+    }
+
+    /** Also reports each change of a cluster's health. */
+    public void showHealth(Consumer<? super HealthChange> consumer) {
+        health = consumer;
+    }
+
+    /** Also reports each change of the restart advice for a member. */
+    public void showAdvice(Consumer<? super AdviceChange> consumer) {
+        advice = consumer;
     }
 
     /** Also shows what each look says. */
@@ -152,7 +158,7 @@ public final class Replay {
             reel.begin();
         }
         Strays strays = new Strays();
-        Instant now = Instant.MIN;
+        ReplayedAgent agent = null;
         Gaps gaps = new Gaps(clusters.stream()
                 .map(ReplayedCluster::pollEvery)
                 .max(Duration::compareTo)
@@ -160,31 +166,32 @@ public final class Replay {
         for (Reel reel = Reel.next(reels); reel != null; reel = Reel.next(reels)) {
             AgentDoubt doubt = gaps.before(
                     reels.stream().map(Reel::lookAt).min(Instant::compareTo).orElse(Instant.MAX));
-            if (doubt != null) {
-                clusters.forEach(cluster -> cluster.doubt(doubt));
+            Instant now = reel.nextAt();
+            if (agent != null) {
+                if (doubt != null) {
+                    agent.pause(doubt);
+                }
+                agent.advanceTo(now);
             }
-            Instant before = now;
-            now = reel.nextAt();
-            passTime(before, now, changes);
-            boolean begins = before.equals(Instant.MIN);
             if (!now.isBefore(restartAt)) {
                 restart();
-                begins = true;
+                agent = null;
             }
-            if (begins) {
-                follow(reels, now, changes);
+            if (agent == null) {
+                agent = new ReplayedAgent(clusters, new ReplayedAgent.Listeners(changes, health, advice), now);
+                follow(reels, now, agent);
             }
             RecordedLine line = reel.nextLine();
             if (line != null) {
-                hear(reel, line, changes);
+                hear(reel, line, agent);
             } else {
                 RecordedLook look = reel.nextLook();
-                if (!read(reel, look, changes)) {
+                if (!read(reel, look, agent)) {
                     strays.add(look.member());
                 }
             }
         }
-        boolean hasBegun = !now.equals(Instant.MIN);
+        boolean hasBegun = agent != null;
         strays.remark(hasBegun, reels, remarks);
         if (readsLogs && hasBegun) {
             reels.forEach(reel -> remarkMissingLogs(reel, reels.size() == 1 ? "" : reel.name() + "/"));
@@ -212,88 +219,36 @@ public final class Replay {
         return clusters.stream().filter(cluster -> reel.isOf(cluster.name())).toList();
     }
 
-    private void follow(List<Reel> reels, Instant now, Consumer<? super BusMessage> changes) {
+    private void follow(List<Reel> reels, Instant now, ReplayedAgent agent) {
         for (Reel reel : reels) {
             for (ReplayedCluster cluster : clustersOf(reel)) {
                 for (String member : reel.logged()) {
-                    tell(cluster, cluster.follow(member, now), changes);
+                    agent.publish(cluster, cluster.follow(member, now));
                 }
             }
         }
     }
 
-    private void hear(Reel reel, RecordedLine line, Consumer<? super BusMessage> changes) {
+    private void hear(Reel reel, RecordedLine line, ReplayedAgent agent) {
         for (ReplayedCluster cluster : clustersOf(reel)) {
             LogEvent event = cluster.read(line);
             if (event != null) {
-                tell(cluster, cluster.judge(event), changes);
+                agent.publish(cluster, cluster.judge(event));
             }
         }
     }
 
     /** Whether any cluster has such a member. */
-    private boolean read(Reel reel, RecordedLook look, Consumer<? super BusMessage> changes) {
+    private boolean read(Reel reel, RecordedLook look, ReplayedAgent agent) {
         boolean isKnown = false;
         for (ReplayedCluster cluster : clustersOf(reel)) {
             MemberReading reading = cluster.read(look);
             if (reading != null) {
                 isKnown = true;
                 readings.accept(reading);
-                tell(cluster, cluster.judge(reading), changes);
+                agent.publish(cluster, cluster.judge(reading));
             }
         }
         return isKnown;
-    }
-
-    /** Asks the judges at every instant before {@code until} at which something runs out. */
-    private void passTime(Instant from, Instant until, Consumer<? super BusMessage> changes) {
-        if (from.equals(Instant.MIN)) {
-            return;
-        }
-        Instant now = from;
-        for (Instant next = nextChange(now); next.isBefore(until); next = nextChange(now)) {
-            now = next;
-            for (ReplayedCluster cluster : clusters) {
-                tell(cluster, cluster.judge(now), changes);
-            }
-            tellUniverse(universes.tick(now), changes);
-        }
-    }
-
-    private Instant nextChange(Instant now) {
-        Instant next = universes.nextChange(now);
-        for (ReplayedCluster cluster : clusters) {
-            Instant change = cluster.nextChange(now);
-            next = Instants.earlier(next, change);
-            if (sharingUniverses.contains(cluster.name())) {
-                // A universe's judge takes what is not repeated for over, also where nobody is looked at for long.
-                next = Instants.earlierAfter(now, next, cluster.nextHeartbeat());
-            }
-        }
-        return next;
-    }
-
-    /** What one cluster's judges say may be an incident of its universe, which every cluster hit by it is told. */
-    private void tell(ReplayedCluster cluster, List<BusMessage> said, Consumer<? super BusMessage> changes) {
-        for (BusMessage message : said) {
-            changes.accept(message);
-            if (message instanceof Verdict verdict) {
-                tellUniverse(universes.hear(verdict), changes);
-            }
-        }
-        for (Verdict verdict : cluster.standing()) {
-            tellUniverse(universes.hear(verdict), changes);
-        }
-    }
-
-    private void tellUniverse(List<Verdict> verdicts, Consumer<? super BusMessage> changes) {
-        for (Verdict verdict : verdicts) {
-            changes.accept(verdict);
-            for (ReplayedCluster cluster : clusters) {
-                if (cluster.name().equals(verdict.watched())) {
-                    cluster.hear(verdict).forEach(changes);
-                }
-            }
-        }
     }
 }

@@ -16,7 +16,6 @@ import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.desk.incident.IncidentLedger;
 import io.quorumwatch.desk.journal.ClusterMemory;
-import io.quorumwatch.judge.ConcernJudge;
 import io.quorumwatch.judge.panel.JudgePanel;
 import io.quorumwatch.profile.logs.LogReader;
 import io.quorumwatch.source.exposition.ExpositionLimits;
@@ -26,6 +25,7 @@ import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.PageFormat;
+import io.quorumwatch.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class ReplayedCluster {
     private final LogReader logs;
     private final JudgePanel panel;
     private final IncidentLedger incidents;
-    private Instant nextHeartbeat = Instant.MIN;
+
     private List<Verdict> standing = List.of();
     private Instant nextReview = Instant.MIN;
     private final Supplier<PageParser> newParser;
@@ -196,7 +196,7 @@ final class ReplayedCluster {
     }
 
     List<BusMessage> judge(MemberReading reading) {
-        incidents.hear(reading);
+        boolean unused = incidents.hear(reading);
         return reviewed(panel.read(reading), reading.answeredAt());
     }
 
@@ -218,11 +218,8 @@ final class ReplayedCluster {
     private List<BusMessage> reviewed(List<Verdict> changes, Instant now) {
         List<BusMessage> said = new ArrayList<>(changes);
         changes.forEach(incidents::hear);
-        if (!now.isBefore(nextHeartbeat)) {
-            nextHeartbeat = now.plus(ConcernJudge.HEARTBEAT);
-            standing = panel.standing(now);
-            standing.forEach(incidents::hear);
-        }
+        standing = panel.dueHeartbeats(now);
+        standing.forEach(incidents::hear);
         boolean evidenceHasItsTurn = !now.isBefore(nextReview);
         if (evidenceHasItsTurn) {
             nextReview = now.plus(REVIEW);
@@ -244,9 +241,8 @@ final class ReplayedCluster {
         return said;
     }
 
-    /** When its judges are to say next what stands. */
-    Instant nextHeartbeat() {
-        return nextHeartbeat;
+    ClusterState state() {
+        return panel.state();
     }
 
     Instant nextChange(Instant now) {

@@ -2,9 +2,10 @@ package io.quorumwatch.desk.health;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
@@ -22,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ public final class ClusterDesk extends VerticleBase {
     private final ClusterSnapshots snapshots;
     private final AgentClock clock;
     private final Map<String, Watched> clusters = new HashMap<>();
-    private final SortedMap<String, ClusterSnapshot> shown = new TreeMap<>();
+
     private final Set<String> stale = new HashSet<>();
     private @Nullable Alarm soon;
 
@@ -76,6 +75,14 @@ public final class ClusterDesk extends VerticleBase {
         return OnContext.run(context, () -> rewatch(watched));
     }
 
+    /** Completes once the snapshots include everything that was published before this call. */
+    public Future<Void> flush() {
+        return OnContext.run(context, () -> {
+            show();
+            return Future.succeededFuture();
+        });
+    }
+
     private Future<Void> rewatch(Collection<WatchPlan> watched) {
         Set<String> names = watched.stream().map(WatchPlan::watched).collect(Collectors.toUnmodifiableSet());
         clusters.keySet().stream()
@@ -84,17 +91,20 @@ public final class ClusterDesk extends VerticleBase {
                 .forEach(this::forget);
         List<Future<?>> heard = new ArrayList<>();
         for (WatchPlan plan : watched) {
-            heard.add(clusters.computeIfAbsent(plan.watched(), name -> new Watched(plan))
-                    .configure(plan));
+            Watched known = clusters.get(plan.watched());
+            if (known == null || known.ledger.plan() != plan) {
+                heard.add(clusters.computeIfAbsent(plan.watched(), name -> new Watched(plan))
+                        .configure(plan));
+                stale.add(plan.watched());
+            }
         }
-        stale.addAll(names);
         show();
         return Future.join(heard).mapEmpty();
     }
 
     private void forget(String name) {
         Objects.requireNonNull(clusters.remove(name)).unregister();
-        shown.remove(name);
+        snapshots.remove(name);
         stale.remove(name);
     }
 
@@ -110,24 +120,24 @@ public final class ClusterDesk extends VerticleBase {
         List<String> changed = List.copyOf(stale);
         stale.clear();
         for (String name : changed) {
-            shown.put(name, Objects.requireNonNull(clusters.get(name)).ledger.snapshot(clock.wall()));
+            snapshots.put(Objects.requireNonNull(clusters.get(name)).ledger.snapshot(clock.wall()));
         }
-        snapshots.show(shown);
+        snapshots.markDeclared();
     }
 
     /** One cluster's ledger and what feeds it. */
     private final class Watched {
 
         private final ClusterLedger ledger;
-        private final MessageConsumer<MemberReading> readings;
+        private final MessageConsumer<ClusterState> readings;
         private final MessageConsumer<Verdict> verdicts;
 
         Watched(WatchPlan plan) {
             String name = plan.watched();
             ledger = new ClusterLedger(plan, clock.wall());
             EventBus bus = vertx.eventBus();
-            readings = bus.localConsumer(Addresses.reading(name), reading -> {
-                ledger.hear(reading.body());
+            readings = ClusterStates.subscribe(bus, name, state -> {
+                ledger.hear(state);
                 heard(name);
             });
             verdicts = bus.localConsumer(Addresses.verdict(name), verdict -> {

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param verdicts the last word about each condition and subject, by condition, then subject
  * @param looming those of them that are pending and will fire soon when they stay true, see {@link Timing#SOON}
  * @param rounds how rounds went in the last hour, the oldest first
+ * @param state the shared state that it was made from
  */
 public record ClusterSnapshot(
         String name,
@@ -41,7 +43,8 @@ public record ClusterSnapshot(
         int votes,
         List<Verdict> verdicts,
         List<Verdict> looming,
-        List<RoundPoint> rounds) {
+        List<RoundPoint> rounds,
+        ClusterState state) {
 
     public ClusterSnapshot {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
@@ -52,10 +55,7 @@ public record ClusterSnapshot(
 
     /** The members that lead, sorted. */
     public List<String> leaders() {
-        return members.values().stream()
-                .filter(member -> member.state() == MemberState.LEADER)
-                .map(MemberSnapshot::name)
-                .toList();
+        return state.leaders(at).stream().sorted().toList();
     }
 
     /** What is not in order: conditions that are true, and such as cannot be judged though the cluster has what they need. */

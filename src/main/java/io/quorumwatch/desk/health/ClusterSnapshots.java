@@ -2,32 +2,46 @@ package io.quorumwatch.desk.health;
 
 import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** Where the present snapshots of all clusters stand, for any number of readers on any thread. */
+/** The latest snapshot of each cluster, for one writer and any number of readers on any thread. */
 public final class ClusterSnapshots {
 
-    private volatile @Nullable SortedMap<String, ClusterSnapshot> present;
+    private final SortedMap<String, ClusterSnapshot> snapshots = new ConcurrentSkipListMap<>();
+    private volatile boolean declared;
 
-    /** All clusters by name, as one consistent, immutable map; empty before {@link #declared}. */
+    /** A read-only, live view of all clusters by name. */
     public SortedMap<String, ClusterSnapshot> all() {
-        SortedMap<String, ClusterSnapshot> snapshots = present;
-        return snapshots == null ? Collections.emptySortedMap() : snapshots;
+        return Collections.unmodifiableSortedMap(snapshots);
     }
 
     /** The cluster, or null when none of this name is watched. */
     public @Nullable ClusterSnapshot cluster(String name) {
-        return all().get(name);
+        return snapshots.get(name);
     }
 
-    /** Whether it has been said at all which clusters there are. */
+    /** Whether the set of watched clusters is known yet. */
     public boolean declared() {
-        return present != null;
+        return declared;
     }
 
-    /** Exchanges the snapshots. Only the one who makes them calls it. */
+    /** Replaces all snapshots. */
     public void show(SortedMap<String, ClusterSnapshot> next) {
-        present = Collections.unmodifiableSortedMap(new TreeMap<>(next));
+        snapshots.putAll(next);
+        snapshots.keySet().retainAll(next.keySet());
+        markDeclared();
+    }
+
+    void put(ClusterSnapshot snapshot) {
+        snapshots.put(snapshot.name(), snapshot);
+    }
+
+    void remove(String name) {
+        snapshots.remove(name);
+    }
+
+    void markDeclared() {
+        declared = true;
     }
 }

@@ -1,9 +1,13 @@
 package io.quorumwatch.desk.health;
 
 import io.quorumwatch.bus.Concern;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.JudgedConditions;
 import io.quorumwatch.catalogue.WatchPlan;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Whom the aggregator expects to hear about a cluster.
@@ -27,5 +31,20 @@ public record ExpectedCluster(
     /** One whose members boot in the usual time. */
     public ExpectedCluster(String name, Set<Concern> concerns, boolean critical, Duration maximumAge) {
         this(name, concerns, critical, maximumAge, WatchPlan.BOOTS_WITHIN);
+    }
+
+    /** What the aggregator expects of clusters that are watched together. */
+    public static List<ExpectedCluster> of(List<WatchPlan> plans) {
+        var enabled = JudgedConditions.enabled(plans);
+        return plans.stream()
+                .map(plan -> new ExpectedCluster(
+                        plan.watched(),
+                        enabled.getOrDefault(plan.watched(), Set.of()).stream()
+                                .map(ConditionSpec::concern)
+                                .collect(Collectors.toSet()),
+                        plan.critical(),
+                        MAXIMUM_AGE,
+                        plan.bootsWithin()))
+                .toList();
     }
 }

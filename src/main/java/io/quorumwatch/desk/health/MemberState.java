@@ -6,6 +6,9 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.bus.Word;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import java.time.Instant;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +61,21 @@ public enum MemberState implements Word {
         }
         boolean follows = signals.isFalse(Signal.LEADS) || signals.isTrue(Signal.HEARS_LEADER);
         return follows ? FOLLOWER : UNKNOWN;
+    }
+
+    /** A member's role in a cluster state. Only the state's {@linkplain ClusterState#leaders leaders} are {@link #LEADER}. */
+    public static MemberState of(
+            ClusterState state,
+            ObservedMember member,
+            Instant now,
+            Function<String, @Nullable VerdictState> conditions) {
+        if (member.loadBalanced() || state.membership().duplicates().containsKey(member.name())) {
+            return UNKNOWN;
+        }
+        boolean leads =
+                member.signals().isTrue(Signal.LEADS) && state.leaders(now).contains(member.name());
+        MemberState reported = of(member.previousSuccess(), leads ? member.lastSuccess() : member.latest(), conditions);
+        return reported == LEADER && !leads ? UNKNOWN : reported;
     }
 
     private static boolean hasStartedAnElection(@Nullable MemberReading before, MemberReading last) {

@@ -2,15 +2,16 @@ package io.quorumwatch.face.log;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.desk.health.MemberState;
-import java.time.Duration;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -21,38 +22,32 @@ final class LookStory {
     private static final class Member {
         private final LinkStory links = new LinkStory();
         private @Nullable ScrapeFailure failure;
-        private @Nullable MemberReading page;
+
         private @Nullable MemberState state;
         private Instant since = Instant.MIN;
-        private Instant lookedAt = Instant.MIN;
-        private boolean leads;
     }
-
-    /** A member of which nothing is heard for so long has left the cluster; what it said last counts no more. */
-    private static final Duration MEMBERS_LAST = Duration.ofMinutes(2);
 
     private final Map<String, Member> members = new HashMap<>();
     private @Nullable String leader;
     private Instant leaderSince = Instant.MIN;
 
     /**
-     * Takes a look.
+     * Takes the state after a scrape.
      *
      * @param conditions what the judges say of this member, by condition; null when nothing has been said
      */
-    List<LogEntry> take(MemberReading reading, Function<String, @Nullable VerdictState> conditions) {
+    List<LogEntry> take(ClusterState cluster, Function<String, @Nullable VerdictState> conditions) {
+        MemberReading reading = cluster.reading();
         List<LogEntry> news = new ArrayList<>(0);
         Member member = members.computeIfAbsent(reading.member(), name -> new Member());
-        member.lookedAt = reading.answeredAt();
-        members.values()
-                .removeIf(other -> other.lookedAt.isBefore(reading.answeredAt().minus(MEMBERS_LAST)));
+        members.keySet().removeIf(name -> cluster.member(name) == null);
         failure(reading, member, news);
-        state(reading, member, conditions, news);
+        ObservedMember observed = Objects.requireNonNull(cluster.member(reading.member()));
+        state(reading, member, MemberState.of(cluster, observed, reading.answeredAt(), conditions), news);
         if (reading.seen()) {
             news.addAll(member.links.take(reading));
-            member.page = reading;
         }
-        leader(reading, member, news);
+        leader(cluster, reading, news);
         return news;
     }
 
@@ -68,13 +63,9 @@ final class LookStory {
         }
     }
 
-    private static void state(
-            MemberReading reading,
-            Member member,
-            Function<String, @Nullable VerdictState> conditions,
-            List<LogEntry> news) {
+    private static void state(MemberReading reading, Member member, MemberState state, List<LogEntry> news) {
         MemberState before = member.state;
-        MemberState state = MemberState.of(member.page, reading, conditions);
+
         if (state == before) {
             return;
         }
@@ -102,22 +93,12 @@ final class LookStory {
         return reading.restarted() ? "restarted" : "reported";
     }
 
-    /** A look that merely failed takes the lead from nobody; a member that says so, or that is gone, has lost it. */
-    private void leader(MemberReading reading, Member member, List<LogEntry> news) {
-        if (reading.signals().has(Signal.LEADS) || reading.provesProcessGone()) {
-            member.leads = reading.signals().isTrue(Signal.LEADS);
-        }
-        int leading = 0;
-        String now = null;
-        for (Map.Entry<String, Member> each : members.entrySet()) {
-            if (each.getValue().leads) {
-                leading++;
-                now = each.getKey();
-            }
-        }
-        if (leading > 1 || (leading == 0 && leader == null)) {
+    private void leader(ClusterState cluster, MemberReading reading, List<LogEntry> news) {
+        List<String> leaders = cluster.leaders(reading.answeredAt());
+        if (leaders.size() > 1) {
             return;
         }
+        String now = leaders.isEmpty() ? null : leaders.get(0);
         String before = leader;
         if (now == null ? before == null : now.equals(before)) {
             return;

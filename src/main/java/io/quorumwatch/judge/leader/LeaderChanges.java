@@ -4,7 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.EventWindow;
-import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the changes of leadership in the last 15 minutes (facts/field.md 5.2): as seen from here, and as the members themselves
@@ -26,7 +25,6 @@ final class LeaderChanges {
     private final EventWindow seen = new EventWindow(WINDOW);
     private final Map<String, EventWindow> counted = new HashMap<>();
     private final EventWindow before = new EventWindow(WINDOW);
-    private @Nullable String lastLeader;
 
     /** Those that an agent before this one had counted. */
     void resume(List<Instant> times) {
@@ -35,28 +33,18 @@ final class LeaderChanges {
 
     void keepOnly(Set<String> members) {
         counted.keySet().retainAll(members);
-        // Who is called otherwise now, or is watched no more, has not lost the lead.
-        lastLeader = lastLeader != null && members.contains(lastLeader) ? lastLeader : null;
     }
 
     void read(ClusterView view, MemberReading reading) {
         Instant now = reading.answeredAt();
-        MemberView leader = view.singleLeader(now);
-        if (leader != null && !leader.name().equals(lastLeader)) {
-            if (lastLeader != null) {
-                seen.add(now, 1);
-            }
-            lastLeader = leader.name();
+        if (view.state().leaderReplaced()) {
+            seen.add(now, 1);
         }
-        MemberView member = view.member(reading.member());
-        MemberReading before = member == null ? null : member.pageBefore();
-        if (reading.seen() && before != null && !reading.restarted()) {
-            double more = reading.signals().get(Signal.LEADER_CHANGES)
-                    - before.signals().get(Signal.LEADER_CHANGES);
-            if (more > 0) {
-                counted.computeIfAbsent(reading.member(), name -> new EventWindow(WINDOW))
-                        .add(now, more);
-            }
+        ObservedMember member = view.state().member(reading.member());
+        double more = member != null && member.up() ? member.increase(Signal.LEADER_CHANGES) : 0;
+        if (more > 0) {
+            counted.computeIfAbsent(reading.member(), name -> new EventWindow(WINDOW))
+                    .add(now, more);
         }
     }
 

@@ -71,13 +71,14 @@ public final class LeaderRules implements Rules {
 
     @Override
     public void read(ClusterView view, MemberReading reading) {
+        changes.read(view, reading);
         MemberView member = view.member(reading.member());
         if (member == null || !member.inCommittee()) {
             return;
         }
         Instant now = reading.answeredAt();
         elections.read(member, reading);
-        changes.read(view, reading);
+
         if (reading.seen() && progressed(member, reading)) {
             lastProgress = now;
         }
@@ -104,7 +105,7 @@ public final class LeaderRules implements Rules {
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         List<MemberView> leaders = view.leaders(now);
-        Supplier<Map<String, Object>> evidence = () -> evidence(leaders).get();
+        Supplier<Map<String, Object>> evidence = () -> evidence(view, leaders).get();
         UnknownReason blind = view.blind(now);
         assessAbsence(now, view, leaders, blind, findings, evidence);
         assessMultiplicity(now, view, leaders, blind, findings, evidence);
@@ -232,12 +233,12 @@ public final class LeaderRules implements Rules {
         return Instants.earlierAfter(now, next, proofEnds);
     }
 
-    private Evidence evidence(List<MemberView> leaders) {
+    private Evidence evidence(ClusterView view, List<MemberView> leaders) {
         List<String> names = leaders.stream().map(MemberView::name).sorted().toList();
         Evidence evidence = new Evidence()
                 .with(Figures.LEADERS, names)
                 .with(Figures.LEADER, names.size() == 1 ? names.get(0) : null)
-                .number(Figures.COMMITTEE_SIZE, plan.terms().committeeSize())
+                .number(Figures.COMMITTEE_SIZE, view.committeeSize())
                 .with("leaderless_since", leaderless.since());
         if (leaders.size() > 1) {
             for (MemberView leader : leaders) {

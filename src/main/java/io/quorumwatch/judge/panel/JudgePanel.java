@@ -6,18 +6,25 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.judge.HeartbeatSchedule;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** All judges of one cluster, asked in a fixed order: the pure whole of what the verticles do one by one. */
 public final class JudgePanel {
 
     private final List<ConcernJudge> judges;
+    private final Map<ConcernJudge, HeartbeatSchedule> schedules = new HashMap<>();
+    private ClusterState state;
     private Instant latest = Instant.MIN;
 
     public JudgePanel(WatchPlan plan) {
+        state = ClusterState.initial(plan);
         judges = Concerns.of(plan).stream()
                 .map(rules -> new ConcernJudge(plan, rules))
                 .toList();
@@ -30,9 +37,13 @@ public final class JudgePanel {
 
     /** Takes the reading in and returns what it changes. */
     public List<Verdict> read(MemberReading reading) {
+        if (state.member(reading.member()) == null) {
+            return judge(reading.answeredAt());
+        }
+        state = state.with(reading);
         List<Verdict> changes = new ArrayList<>();
         for (ConcernJudge judge : judges) {
-            judge.read(reading);
+            judge.read(state);
             changes.addAll(judge.judge(notBefore(reading.answeredAt())));
         }
         return changes;
@@ -89,5 +100,25 @@ public final class JudgePanel {
             next = Instants.earlier(next, change);
         }
         return next;
+    }
+
+    /** The cluster state after the latest reading. */
+    public ClusterState state() {
+        return state;
+    }
+
+    /** The verdicts of those concerns whose heartbeat is due, on the schedule of a running agent. */
+    public List<Verdict> dueHeartbeats(Instant now) {
+        // Only differences are used, so an overflow does no harm.
+        long nanos = now.toEpochMilli() * 1_000_000;
+        List<Verdict> verdicts = new ArrayList<>();
+        for (ConcernJudge judge : judges) {
+            HeartbeatSchedule schedule = schedules.computeIfAbsent(
+                    judge, key -> new HeartbeatSchedule(state.plan().watched(), judge, nanos));
+            if (schedule.takeEarly(nanos) || schedule.takeDue(nanos)) {
+                verdicts.addAll(judge.heartbeat(now));
+            }
+        }
+        return verdicts;
     }
 }

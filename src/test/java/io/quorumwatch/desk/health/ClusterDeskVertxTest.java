@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -22,6 +24,8 @@ class ClusterDeskVertxTest {
     private final Vertx vertx = Vertx.vertx();
     private final ClusterSnapshots views = new ClusterSnapshots();
     private final ClusterDesk desk = new ClusterDesk(views, new SetClock(START));
+
+    private ClusterState state = ClusterState.initial(Committee.of(3));
 
     @BeforeEach
     void deploy() throws Exception {
@@ -66,7 +70,8 @@ class ClusterDeskVertxTest {
     }
 
     private void publish(MemberReading reading) {
-        vertx.eventBus().publish(Addresses.reading("acme"), reading);
+        state = state.with(reading);
+        ClusterStates.publisher(vertx.eventBus()).accept(state);
     }
 
     private ClusterSnapshot shown(Predicate<ClusterSnapshot> wanted) throws Exception {

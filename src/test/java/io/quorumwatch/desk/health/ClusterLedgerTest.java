@@ -54,7 +54,7 @@ class ClusterLedgerTest {
         MemberReading seen = Reading.of("server-1").with(Signal.LEADS, 1).reading();
         ledger.hear(seen);
         ledger.hear(Reading.of("server-1").at(second(1)).failed(ScrapeFailure.TIMEOUT));
-        MemberSnapshot member = member(ledger.snapshot(second(1)), "server-1");
+        MemberSnapshot member = member(ledger.snapshot(second(4)), "server-1");
         assertThat(member.up()).isFalse();
         assertThat(member.lastSeen()).isSameAs(seen);
         assertThat(member.state()).isEqualTo(MemberState.UNKNOWN);

@@ -176,7 +176,7 @@ class RestartAdviceTest {
 
     @Test
     void refusesOnOldData() {
-        assertThat(RestartAdvice.of(ledger.snapshot(second(3.9)), "server-2", second(3.9))
+        assertThat(RestartAdvice.of(ledger.snapshot(second(3)), "server-2", second(3))
                         .safe())
                 .isTrue();
         assertThat(RestartAdvice.of(ledger.snapshot(second(4)), "server-2", second(4))

@@ -18,12 +18,15 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.desk.health.Committee;
 import io.quorumwatch.desk.health.MemberState;
+import io.quorumwatch.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
@@ -36,6 +39,8 @@ class StoryTest {
     private final VerdictStory verdicts = new VerdictStory();
     private final LookStory looks = new LookStory();
     private final HealthStory health = new HealthStory();
+    private ClusterState state = ClusterState.initial(
+            Committee.named("acme", List.of(Committee.member("a", "committee"), Committee.member("b", "committee"))));
     private Instant now = Instant.parse("2026-11-21T10:00:00Z");
 
     @Test
@@ -108,7 +113,7 @@ class StoryTest {
     void tellsWhatIsWrongWithALookWhereMoreIsKnownThanItsWord() {
         MemberReading expired = MemberReading.failed(
                 "acme", "a", "committee", now, now, ScrapeFailure.TLS, "its certificate has run out", false);
-        assertThat(looks.take(expired, condition -> null))
+        assertThat(take(expired, condition -> null))
                 .first()
                 .satisfies(entry -> assertThat(entry.fields()).containsEntry("error", "its certificate has run out"));
     }
@@ -126,7 +131,7 @@ class StoryTest {
                         .containsEntry("new", MemberState.UNKNOWN)
                         .containsEntry("reason", "timeout")
                         .containsEntry("duration_ms", 7000L));
-        assertThat(looks.take(reading("a", null, FOLLOWING, Map.of()), Map.of("member-hung", FIRING)::get))
+        assertThat(take(reading("a", null, FOLLOWING, Map.of()), Map.of("member-hung", FIRING)::get))
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.fields())
                         .containsEntry("new", MemberState.HUNG)
@@ -257,15 +262,15 @@ class StoryTest {
     }
 
     private List<LogEntry> see(String member, Map<Signal, Double> signals) {
-        return looks.take(reading(member, null, signals, Map.of()), condition -> null);
+        return take(reading(member, null, signals, Map.of()), condition -> null);
     }
 
     private List<LogEntry> link(Map<String, Boolean> links) {
-        return looks.take(reading("a", null, Map.of(), links), condition -> null);
+        return take(reading("a", null, Map.of(), links), condition -> null);
     }
 
     private List<LogEntry> fail(String member, ScrapeFailure failure) {
-        return looks.take(reading(member, failure, Map.of(), Map.of()), condition -> null);
+        return take(reading(member, failure, Map.of(), Map.of()), condition -> null);
     }
 
     private MemberReading reading(
@@ -302,5 +307,10 @@ class StoryTest {
                 .filter(entry -> entry.msg().startsWith("bond_"))
                 .map(entry -> entry.msg() + " " + entry.fields().get("target_peer"))
                 .toList();
+    }
+
+    private List<LogEntry> take(MemberReading reading, Function<String, @Nullable VerdictState> conditions) {
+        state = state.with(reading);
+        return looks.take(state, conditions);
     }
 }

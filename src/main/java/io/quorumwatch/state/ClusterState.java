@@ -1,0 +1,251 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.time.Instants;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster as its readings have shown it. Immutable: {@link #with} returns the next state. */
+public final class ClusterState {
+
+    private final WatchPlan plan;
+    private final Map<String, Integer> positions;
+    private final List<ObservedMember> members;
+    private final UnwatchedPeers unwatched;
+    private final Membership membership;
+    private final @Nullable MemberReading reading;
+    private final List<ObservedMember> claimants;
+    private final LeaderHistory history;
+    private final CommitProof proof;
+
+    /** A leader advanced an index that only a majority can advance. Valid until its next scrape is overdue. */
+    private record CommitProof(String leader, Instant until) {
+
+        static final CommitProof NONE = new CommitProof("", Instant.MIN);
+    }
+
+    private ClusterState(
+            WatchPlan plan,
+            List<ObservedMember> members,
+            UnwatchedPeers unwatched,
+            LeaderHistory history,
+            CommitProof proof) {
+        this.plan = plan;
+        this.members = members;
+        this.positions = new HashMap<>();
+        for (int i = 0; i < members.size(); i++) {
+            positions.put(members.get(i).name(), i);
+        }
+        this.unwatched = unwatched;
+        this.membership = Membership.of(plan, members, unwatched.count());
+        this.reading = null;
+        this.claimants = claimants(members, membership);
+        this.history = history.retain(positions.keySet());
+        this.proof = proof;
+    }
+
+    private ClusterState(ClusterState before, int position, MemberReading received) {
+        Instant at = received.answeredAt();
+        plan = before.plan;
+        positions = before.positions;
+        ObservedMember previous = before.members.get(position);
+        ObservedMember member =
+                previous.with(Readings.withoutAliases(received, before.membership.duplicates()), plan.staleAfter());
+        List<ObservedMember> next = new ArrayList<>(before.members);
+        next.set(position, member);
+        members = Collections.unmodifiableList(next);
+        reading = Objects.requireNonNull(member.latest());
+        unwatched =
+                plan.inCommittee(member.name()) ? before.unwatched.with(reading, positions.keySet()) : before.unwatched;
+        membership = Membership.isAffected(previous, member) || unwatched.count() != before.unwatched.count()
+                ? Membership.of(plan, members, unwatched.count())
+                : before.membership;
+        claimants = claimants(members, membership);
+        history = before.history.with(member, soleReachable(claimants, at), membership);
+        boolean committed = member.up()
+                && claimants.contains(member)
+                && previous.signals().isTrue(Signal.LEADS)
+                && member.increase(Signal.MAJORITY_INDEX) > 0;
+        proof = committed
+                ? new CommitProof(
+                        member.name(), at.plusMillis(plan.terms().pollEvery().toMillis() * 3 / 2))
+                : before.proof;
+    }
+
+    /** The state before the first reading. */
+    public static ClusterState initial(WatchPlan plan) {
+        return unscraped(plan, LeaderHistory.NONE);
+    }
+
+    private static ClusterState unscraped(WatchPlan plan, LeaderHistory history) {
+        return new ClusterState(
+                plan,
+                plan.members().stream().map(ObservedMember::new).toList(),
+                UnwatchedPeers.NONE,
+                history,
+                CommitProof.NONE);
+    }
+
+    /** The state after a reading. A late reading of a member that is no longer configured changes nothing. */
+    public ClusterState with(MemberReading next) {
+        Integer position = positions.get(next.member());
+        return position == null ? this : new ClusterState(this, position, next);
+    }
+
+    /** The state under another plan. Members with an unchanged configuration keep their history. */
+    public ClusterState withPlan(WatchPlan changed) {
+        if (changed.equals(plan)) {
+            return this;
+        }
+        List<ObservedMember> retained = new ArrayList<>();
+        for (MemberConfig config : changed.members()) {
+            ObservedMember known = member(config.name());
+            retained.add(known != null && known.config().equals(config) ? known : new ObservedMember(config));
+        }
+        return new ClusterState(changed, List.copyOf(retained), unwatched, history, proof);
+    }
+
+    /** Drops everything that has a timestamp. */
+    ClusterState afterClockJump() {
+        return unscraped(plan, history);
+    }
+
+    public WatchPlan plan() {
+        return plan;
+    }
+
+    /**
+     * The reading that produced this state, corrected for duplicate and load-balanced addresses. Every published state has one.
+     *
+     * @throws IllegalStateException if this state did not come from {@link #with}
+     */
+    public MemberReading reading() {
+        if (reading == null) {
+            throw new IllegalStateException("this state was not derived from a reading");
+        }
+        return reading;
+    }
+
+    /** All members, in configuration order. */
+    public List<ObservedMember> members() {
+        return members;
+    }
+
+    public @Nullable ObservedMember member(String name) {
+        Integer position = positions.get(name);
+        return position == null ? null : members.get(position);
+    }
+
+    /** Finds a member by its configured name, or else by its id in the watched system. */
+    public @Nullable ObservedMember resolve(String nameOrId) {
+        ObservedMember named = member(nameOrId);
+        return named != null
+                ? named
+                : members.stream()
+                        .filter(member -> nameOrId.equals(member.identity())
+                                && !membership.duplicates().containsKey(member.name()))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    public Membership membership() {
+        return membership;
+    }
+
+    /** Whether every member that has an endpoint has been scraped, successfully or not. */
+    public boolean allScraped() {
+        for (ObservedMember member : members) {
+            if (member.latest() == null && !member.config().isKnownFromLogAlone()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * The names of the reachable members that lead at the same time, in configuration order. A claim that was scraped before another
+     * member took over does not count, and a member with two addresses counts once.
+     */
+    public List<String> leaders(Instant now) {
+        Instant latestTakeover = Instant.MIN;
+        for (ObservedMember member : claimants) {
+            if (claimants.size() > 1 && member.reachable(now)) {
+                latestTakeover = Instants.later(latestTakeover, member.leadsSince());
+            }
+        }
+        List<String> leaders = new ArrayList<>(claimants.size());
+        for (ObservedMember member : claimants) {
+            MemberReading claim = member.lastSuccess();
+            if (claim != null && member.reachable(now) && !claim.answeredAt().isBefore(latestTakeover)) {
+                leaders.add(member.name());
+            }
+        }
+        return leaders;
+    }
+
+    /** The leader; null if there is none, or if another reachable member also claimed leadership when it was last scraped. */
+    public @Nullable ObservedMember soleLeader(Instant now) {
+        return soleReachable(claimants, now);
+    }
+
+    /** Leader changes since monitoring began. Never decreases. */
+    public long leaderChanges() {
+        return history.changes();
+    }
+
+    /** Whether {@link #reading()} showed that another member has become the sole leader. */
+    public boolean leaderReplaced() {
+        return history.replaced();
+    }
+
+    /** Whether a leader is committing entries that need a majority, which proves a quorum however few members are reachable. */
+    public boolean majorityCommits(Instant now) {
+        ObservedMember leader = now.isBefore(proof.until()) ? member(proof.leader()) : null;
+        return leader != null && leader.reachable(now);
+    }
+
+    /** When the next fact expires if no reading arrives; {@link Instant#MAX} if none does. */
+    public Instant nextExpiry(Instant now) {
+        Instant next = Instants.earlierAfter(now, Instant.MAX, proof.until());
+        for (ObservedMember member : members) {
+            if (member.reachable(now)) {
+                next = Instants.earlier(next, member.staleAt());
+            }
+        }
+        return next;
+    }
+
+    private static List<ObservedMember> claimants(List<ObservedMember> members, Membership membership) {
+        List<ObservedMember> claimants = new ArrayList<>(1);
+        for (ObservedMember member : members) {
+            if (member.signals().isTrue(Signal.LEADS)
+                    && !member.signals().isFalse(Signal.IN_GROUP)
+                    && membership.group().contains(member.name())) {
+                claimants.add(member);
+            }
+        }
+        return claimants;
+    }
+
+    private static @Nullable ObservedMember soleReachable(List<ObservedMember> members, Instant now) {
+        ObservedMember sole = null;
+        for (ObservedMember member : members) {
+            if (member.reachable(now)) {
+                if (sole != null) {
+                    return null;
+                }
+                sole = member;
+            }
+        }
+        return sole;
+    }
+}

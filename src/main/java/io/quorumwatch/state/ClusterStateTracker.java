@@ -1,0 +1,92 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.PauseDetector;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.MessageConsumer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Derives each cluster's {@link ClusterState} once per reading and publishes it through {@link ClusterStates}. */
+public final class ClusterStateTracker extends VerticleBase {
+
+    private final AgentClock clock;
+    private final PauseDetector jumps = new PauseDetector(Duration.ofSeconds(1));
+    private final Map<String, Tracked> clusters = new HashMap<>();
+    private Instant lastJump = Instant.MIN;
+
+    public ClusterStateTracker(AgentClock clock) {
+        this.clock = clock;
+    }
+
+    /** Tracks exactly these clusters from now on. May be called from any thread. */
+    public Future<Void> watch(Collection<WatchPlan> plans) {
+        return OnContext.run(context, () -> {
+            Set<String> removed = new HashSet<>(clusters.keySet());
+            for (WatchPlan plan : plans) {
+                removed.remove(plan.watched());
+                Tracked tracked = clusters.computeIfAbsent(plan.watched(), name -> new Tracked(plan));
+                tracked.state = tracked.state.withPlan(plan);
+            }
+            return Future.join(removed.stream()
+                            .map(name -> Objects.requireNonNull(clusters.remove(name))
+                                    .readings
+                                    .unregister())
+                            .toList())
+                    .mapEmpty();
+        });
+    }
+
+    /** Completes once the readings published before this call have been processed. May be called from any thread. */
+    public Future<Void> flush() {
+        return OnContext.run(context, Future::succeededFuture);
+    }
+
+    /** Timestamps from before a jump of the wall clock cannot be compared with later ones. */
+    private void resetOnClockJump(Instant now) {
+        AgentDoubt doubt = jumps.observe(now, clock.nanos());
+        if (doubt != null && doubt.clockJumped() && doubt.lostMillis() >= PauseDetector.JUMP.toMillis()) {
+            // The reading that reveals the jump completed slightly before now.
+            lastJump = now.minus(PauseDetector.JUMP);
+            clusters.values().forEach(tracked -> tracked.state = tracked.state.afterClockJump());
+        }
+    }
+
+    private final class Tracked {
+
+        private final Consumer<ClusterState> publisher = ClusterStates.publisher(vertx.eventBus());
+        private final MessageConsumer<MemberReading> readings;
+        private ClusterState state;
+
+        Tracked(WatchPlan plan) {
+            state = ClusterState.initial(plan);
+            readings = vertx.eventBus()
+                    .localConsumer(Addresses.reading(plan.watched()), message -> accept(message.body()));
+        }
+
+        private void accept(MemberReading reading) {
+            Instant now = clock.wall();
+            resetOnClockJump(now);
+            Instant at = reading.answeredAt();
+            if (state.member(reading.member()) != null
+                    && at.isAfter(lastJump)
+                    && at.isBefore(now.plus(PauseDetector.JUMP))) {
+                state = state.with(reading);
+                publisher.accept(state);
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.Signal;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts leader changes as the agent observes them and as each member reports them. Only members notice a change between two scrapes.
+ *
+ * @param leader the most recent sole leader
+ * @param replaced whether the latest reading showed a new one
+ * @param changes the highest count so far; never decreases
+ */
+record LeaderHistory(
+        @Nullable String leader, boolean replaced, long observed, Map<String, Long> reported, long changes) {
+
+    static final LeaderHistory NONE = new LeaderHistory(null, false, 0, Map.of(), 0);
+
+    LeaderHistory with(ObservedMember scraped, @Nullable ObservedMember soleLeader, Membership membership) {
+        String current = soleLeader == null ? leader : soleLeader.name();
+        boolean changed = leader != null
+                && !membership.duplicates().getOrDefault(leader, leader).equals(current)
+                && !leader.equals(current);
+        long nextObserved = observed + (changed ? 1 : 0);
+        long increase = scraped.up() ? (long) scraped.increase(Signal.LEADER_CHANGES) : 0;
+        Map<String, Long> nextReported = reported;
+        if (increase > 0) {
+            nextReported = new HashMap<>(reported);
+            nextReported.merge(scraped.name(), increase, Long::sum);
+        }
+        long highest = Math.max(nextObserved, nextReported.getOrDefault(scraped.name(), 0L));
+        return new LeaderHistory(current, changed, nextObserved, nextReported, Math.max(changes, highest));
+    }
+
+    /** Renaming the leader, or removing it from the configuration, is not a leader change. */
+    LeaderHistory retain(Set<String> members) {
+        Map<String, Long> retained = new HashMap<>(reported);
+        retained.keySet().retainAll(members);
+        return new LeaderHistory(
+                leader != null && members.contains(leader) ? leader : null, false, observed, retained, changes);
+    }
+}

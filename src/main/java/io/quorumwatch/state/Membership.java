@@ -1,0 +1,169 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.catalogue.WatchPlan;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Which members form the consensus group and which of them vote. The cluster's own member list takes precedence, then the
+ * {@code committee-size} parameter, then the configured members plus any others that their metrics reveal.
+ *
+ * @param group the configured members that replicate the log, without duplicates
+ * @param voters those of the group that vote
+ * @param duplicates for each member whose address leads to another configured member, that member
+ * @param size the size of the group, including members that are not configured
+ * @param votes the number of voters, including members that are not configured
+ * @param unconfirmed how many of the votes are known only from metrics, and may belong to learners
+ * @param listed whether the cluster's own member list is known
+ */
+public record Membership(
+        Set<String> group,
+        Set<String> voters,
+        Map<String, String> duplicates,
+        int size,
+        int votes,
+        int unconfirmed,
+        boolean listed) {
+
+    public Membership {
+        group = Set.copyOf(group);
+        voters = Set.copyOf(voters);
+        duplicates = Map.copyOf(duplicates);
+    }
+
+    /** The number of votes that a quorum needs. */
+    public int majority() {
+        return ClusterTerms.majorityOf(votes);
+    }
+
+    static Membership of(WatchPlan plan, List<ObservedMember> members, int unwatchedPeers) {
+        Map<String, String> duplicates = findDuplicates(plan, members);
+        List<ObservedMember> distinct = members.stream()
+                .filter(member -> !duplicates.containsKey(member.name()))
+                .toList();
+        MemberStatus report = bestReport(distinct);
+        return report.members() == null
+                ? fromMetrics(plan, distinct, duplicates, report.knownIds(), unwatchedPeers)
+                : fromList(plan, distinct, duplicates, report.members());
+    }
+
+    /** Whether a reading changed any input of {@link #of}. */
+    static boolean isAffected(ObservedMember before, ObservedMember after) {
+        return before.up() != after.up()
+                || before.loadBalanced() != after.loadBalanced()
+                || before.signals().isTrue(Signal.LEARNER) != after.signals().isTrue(Signal.LEARNER)
+                || before.signals().isTrue(Signal.LEADS) != after.signals().isTrue(Signal.LEADS)
+                || !Objects.equals(before.identity(), after.identity())
+                || !Objects.equals(before.status().members(), after.status().members())
+                || !before.status().knownIds().equals(after.status().knownIds());
+    }
+
+    static List<String> reportedIds(MemberStatus status) {
+        return status.members() == null
+                ? status.knownIds()
+                : status.members().stream().map(MemberStatus.Peer::id).toList();
+    }
+
+    private static Map<String, String> findDuplicates(WatchPlan plan, List<ObservedMember> members) {
+        List<ObservedMember> preferredFirst = new ArrayList<>(members);
+        preferredFirst.sort(Comparator.comparing(ObservedMember::loadBalanced)
+                .thenComparing(member -> !plan.inCommittee(member.name()))
+                .thenComparing(member -> !member.up()));
+        Map<String, String> namesById = new HashMap<>();
+        Map<String, String> duplicates = new HashMap<>();
+        for (ObservedMember member : preferredFirst) {
+            String id = member.identity();
+            String original = id == null ? null : namesById.putIfAbsent(id, member.name());
+            if (original != null) {
+                duplicates.put(member.name(), original);
+            }
+        }
+        return duplicates;
+    }
+
+    /** Prefers the report that covers the most responding members, so that a member of another cluster cannot redefine this one. */
+    private static MemberStatus bestReport(List<ObservedMember> members) {
+        Set<String> responding = members.stream()
+                .filter(ObservedMember::up)
+                .map(ObservedMember::identity)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+        return members.stream()
+                .filter(member -> !reportedIds(member.status()).isEmpty())
+                .max(Comparator.comparing(ObservedMember::up)
+                        .thenComparingLong(member -> reportedIds(member.status()).stream()
+                                .filter(responding::contains)
+                                .count())
+                        .thenComparing(member -> member.status().members() != null)
+                        .thenComparing(member -> member.signals().isTrue(Signal.LEADS))
+                        .thenComparingInt(member -> reportedIds(member.status()).size()))
+                .map(ObservedMember::status)
+                .orElse(MemberStatus.NONE);
+    }
+
+    private static Membership fromList(
+            WatchPlan plan,
+            List<ObservedMember> members,
+            Map<String, String> duplicates,
+            List<MemberStatus.Peer> list) {
+        Set<String> voterIds = list.stream()
+                .filter(peer -> !peer.learner())
+                .map(MemberStatus.Peer::id)
+                .collect(Collectors.toSet());
+        Set<String> voters = names(members, member -> voterIds.contains(member.identity()));
+        // A member that never responded has no id. It is taken for one of the voters that are still unaccounted for.
+        for (ObservedMember member : members) {
+            if (member.identity() == null && plan.inCommittee(member.name()) && voters.size() < voterIds.size()) {
+                voters.add(member.name());
+            }
+        }
+        Set<String> group = names(members, member -> plan.inCommittee(member.name()) || voters.contains(member.name()));
+        int unwatched = voterIds.size() - voters.size();
+        return new Membership(group, voters, duplicates, group.size() + unwatched, voterIds.size(), 0, true);
+    }
+
+    private static Membership fromMetrics(
+            WatchPlan plan,
+            List<ObservedMember> members,
+            Map<String, String> duplicates,
+            List<String> knownIds,
+            int unwatchedPeers) {
+        Set<String> group = names(members, member -> plan.inCommittee(member.name()));
+        Set<String> voters = names(
+                members,
+                member -> group.contains(member.name()) && !member.signals().isTrue(Signal.LEARNER));
+        int size = plan.terms().committeeSize();
+        int unconfirmed = 0;
+        if (!plan.saysCommitteeSize()) {
+            int neverSeen = names(members, member -> group.contains(member.name()) && member.lastSuccess() == null)
+                    .size();
+            int linked = group.size() + Math.max(0, unwatchedPeers - neverSeen);
+            int nonVoters = names(
+                            members,
+                            member -> !group.contains(member.name())
+                                    && (member.identity() == null || knownIds.contains(member.identity())))
+                    .size();
+            unconfirmed = Math.max(0, knownIds.size() - nonVoters - linked);
+            // Without ids, a duplicate address is assumed to have been meant for another member.
+            size = knownIds.isEmpty() ? Math.max(size, linked) : linked + unconfirmed;
+        }
+        // The committee-size parameter may or may not include learners.
+        int votes = Math.min(size, voters.size() + Math.max(0, size - group.size()));
+        return new Membership(group, voters, duplicates, size, votes, unconfirmed, false);
+    }
+
+    private static Set<String> names(List<ObservedMember> members, Predicate<ObservedMember> filter) {
+        return members.stream().filter(filter).map(ObservedMember::name).collect(Collectors.toCollection(HashSet::new));
+    }
+}

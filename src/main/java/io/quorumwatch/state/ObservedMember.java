@@ -1,0 +1,183 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One configured member and what its scrapes have shown. Immutable. */
+public final class ObservedMember {
+
+    private final MemberConfig config;
+    private final @Nullable MemberReading latest;
+    private final Successes successes;
+    private final @Nullable Instant failingSince;
+    private final int failures;
+
+    /** The part that a failed scrape leaves unchanged. */
+    private record Successes(
+            @Nullable MemberReading last,
+            @Nullable MemberReading previous,
+            Instant staleAt,
+            Lifecycle lifecycle,
+            AddressHistory address) {
+
+        static final Successes NONE = new Successes(null, null, Instant.MIN, Lifecycle.NONE, AddressHistory.NONE);
+    }
+
+    ObservedMember(MemberConfig config) {
+        this(config, null, Successes.NONE, null, 0);
+    }
+
+    private ObservedMember(
+            MemberConfig config,
+            @Nullable MemberReading latest,
+            Successes successes,
+            @Nullable Instant failingSince,
+            int failures) {
+        this.config = config;
+        this.latest = latest;
+        this.successes = successes;
+        this.failingSince = failingSince;
+        this.failures = failures;
+    }
+
+    ObservedMember with(MemberReading reading, Duration staleAfter) {
+        if (!reading.seen()) {
+            Instant since = failingSince == null ? reading.askedAt() : failingSince;
+            return new ObservedMember(config, reading, successes, since, failures + (reading.extra() ? 0 : 1));
+        }
+        Instant at = reading.answeredAt();
+        MemberReading previous = successes.last();
+        AddressHistory address = successes.address().with(previous, reading);
+        MemberReading usable = address.isShared(at) ? Readings.clusterWide(reading) : reading;
+        Lifecycle lifecycle = lifecycle().with(previous, usable, reachable(at));
+        Instant staleAt = at.plus(staleAfter).plusMillis(1);
+        return new ObservedMember(
+                config, usable, new Successes(usable, previous, staleAt, lifecycle, address), null, 0);
+    }
+
+    public MemberConfig config() {
+        return config;
+    }
+
+    public String name() {
+        return config.name();
+    }
+
+    /** The latest reading, successful or not; null before the first scrape. */
+    public @Nullable MemberReading latest() {
+        return latest;
+    }
+
+    /** The latest successful reading, however old. */
+    public @Nullable MemberReading lastSuccess() {
+        return successes.last();
+    }
+
+    /** The successful reading before {@link #lastSuccess()}. */
+    public @Nullable MemberReading previousSuccess() {
+        return successes.previous();
+    }
+
+    /** The signals of {@link #lastSuccess()}. */
+    public Signals signals() {
+        MemberReading last = lastSuccess();
+        return last == null ? Signals.NONE : last.signals();
+    }
+
+    /** The probe results of {@link #lastSuccess()}. */
+    public MemberStatus status() {
+        MemberReading last = lastSuccess();
+        return last == null ? MemberStatus.NONE : last.status();
+    }
+
+    /** The member's id in the watched system, if known. */
+    public @Nullable String identity() {
+        MemberReading last = lastSuccess();
+        return last == null ? null : last.identity();
+    }
+
+    /** Whether each link was up at {@link #lastSuccess()}, by the peer's configured name or else its id. */
+    public Map<String, Boolean> links() {
+        MemberReading last = lastSuccess();
+        return last == null ? Map.of() : last.links();
+    }
+
+    /** Whether this member reports its link to the peer as up; null if it does not name the peer. */
+    public @Nullable Boolean linkTo(ObservedMember peer) {
+        MemberReading last = lastSuccess();
+        return last == null ? null : last.linkTo(peer.name(), peer.lastSuccess());
+    }
+
+    /** How much a counter grew between the last two successful scrapes; 0 if unknown or across a restart. */
+    public double increase(Signal counter) {
+        MemberReading last = lastSuccess();
+        MemberReading previous = previousSuccess();
+        if (last == null || previous == null || last.restarted()) {
+            return 0;
+        }
+        double increase = last.signals().get(counter) - previous.signals().get(counter);
+        return increase > 0 ? increase : 0;
+    }
+
+    /** Whether the latest scrape succeeded. */
+    public boolean up() {
+        return latest != null && latest.seen();
+    }
+
+    /** Tolerates failed scrapes until {@link #staleAt()}, except for a refused connection. */
+    public Reachability reachability(Instant now) {
+        if (latest != null && latest.provesProcessGone()) {
+            return Reachability.REFUSED;
+        }
+        return now.isBefore(staleAt()) ? Reachability.REACHABLE : Reachability.UNKNOWN;
+    }
+
+    public boolean reachable(Instant now) {
+        return reachability(now) == Reachability.REACHABLE;
+    }
+
+    /** When {@link #lastSuccess()} becomes too old to rely on. */
+    public Instant staleAt() {
+        return successes.staleAt();
+    }
+
+    /** Whether the address leads to several members in turn. Its readings then hold only cluster-wide signals. */
+    public boolean loadBalanced() {
+        MemberReading last = lastSuccess();
+        return last != null && successes.address().isShared(last.answeredAt());
+    }
+
+    /** Consecutive failures of scheduled scrapes. */
+    public int failures() {
+        return failures;
+    }
+
+    /** Since when every scrape has failed; null if the latest one succeeded. */
+    public @Nullable Instant failingSince() {
+        return failingSince;
+    }
+
+    public Lifecycle lifecycle() {
+        return successes.lifecycle();
+    }
+
+    /** Since when it has been observed leading. Time in which it was unreachable does not count: it may have been paused. */
+    public Instant leadsSince() {
+        MemberReading last = lastSuccess();
+        double reported = signals().get(Signal.LEADS_SINCE);
+        if (last == null || Double.isNaN(reported)) {
+            return lifecycle().leadingSince();
+        }
+        Instant since = Instant.EPOCH.plus(Math.round(reported * 1e6), ChronoUnit.MICROS);
+        return Instants.earlier(last.answeredAt(), Instants.later(lifecycle().reachableSince(), since));
+    }
+}
