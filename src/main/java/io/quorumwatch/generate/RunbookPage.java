@@ -1,12 +1,15 @@
 package io.quorumwatch.generate;
 
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Explanation;
 import io.quorumwatch.catalogue.Hold;
 import io.quorumwatch.catalogue.Limit;
-import io.quorumwatch.desk.diagnosis.Cause;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.CauseGuide;
+import io.quorumwatch.profile.Profiles;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -34,7 +37,28 @@ public final class RunbookPage {
     /** So many causes can be told where they are needed; more are told once for all, below. */
     private static final int FEW = 8;
 
+    private static final List<Catalogue> CATALOGUES = Profiles.load().names().stream()
+            .map(name -> Profiles.load().profile(name).catalogue())
+            .toList();
+
     private RunbookPage() {}
+
+    private static List<CauseSpec> allCauses() {
+        Map<String, CauseSpec> causes = new LinkedHashMap<>();
+        CATALOGUES.forEach(each -> Runbook.of(each).causes().forEach(cause -> causes.put(cause.key(), cause)));
+        return List.copyOf(causes.values());
+    }
+
+    private static String steps(String key) {
+        return CATALOGUES.stream()
+                .flatMap(each -> CauseGuide.steps(each, key).stream())
+                .distinct()
+                .collect(Collectors.joining("<br>"));
+    }
+
+    private static String meaning(CauseSpec cause) {
+        return CauseGuide.summary(CauseGuide.examplePlan(Catalogue.DEFAULT), cause);
+    }
 
     /** The page. */
     public static String markdown() {
@@ -53,7 +77,7 @@ public final class RunbookPage {
                         .append(alert.description())
                         .append('\n'));
         page.append("\n## Causes\n");
-        for (Cause cause : Cause.values()) {
+        for (CauseSpec cause : allCauses()) {
             page.append(section(cause));
         }
         return page.toString();
@@ -79,34 +103,33 @@ public final class RunbookPage {
         if (!panels.isEmpty()) {
             facts.add("**On the dashboard**: " + String.join(", ", panels));
         }
-        String remedy = CauseGuide.remedy(condition);
-        if (remedy != null) {
+        String remedy = steps(condition.key());
+        if (!remedy.isEmpty()) {
             facts.add("**Next step**: " + remedy);
         }
-        List<Cause> causes = Arrays.stream(Cause.values())
-                .filter(cause -> cause.explains(condition))
+        List<CauseSpec> causes = allCauses().stream()
+                .filter(cause -> cause.explains().contains(condition.key()))
                 .toList();
         return heading(condition.key()) + Explanation.of(condition) + "\n\n"
                 + facts.stream().map(fact -> "- " + fact + "\n").collect(Collectors.joining())
                 + causes(causes);
     }
 
-    private static String causes(List<Cause> causes) {
+    private static String causes(List<CauseSpec> causes) {
         if (causes.size() > FEW) {
             return "- **Possible causes**: "
                     + causes.stream().map(RunbookPage::link).collect(Collectors.joining(", ")) + "\n";
         }
         return causes.stream()
-                .map(cause -> "| " + link(cause) + " | " + CauseGuide.of(cause).meaning() + " | "
-                        + CauseGuide.of(cause).next().replace("|", "\\|") + " |\n")
+                .map(cause -> "| " + link(cause) + " | " + meaning(cause) + " | "
+                        + steps(cause.key()).replace("|", "\\|") + " |\n")
                 .collect(Collectors.joining(
                         "", causes.isEmpty() ? "" : "\n| cause | when | next step |\n|---|---|---|\n", ""));
     }
 
-    private static String section(Cause cause) {
-        CauseGuide guide = CauseGuide.of(cause);
-        return heading("Cause: " + cause.key()) + sentence(guide.meaning()) + "\n\n- **Next step**: " + guide.next()
-                + "\n";
+    private static String section(CauseSpec cause) {
+        return heading("Cause: " + cause.key()) + sentence(meaning(cause)) + "\n\n- **Next step**: "
+                + steps(cause.key()) + "\n";
     }
 
     /** Such as {@code warning after 8s, page after 1m}. */
@@ -132,11 +155,11 @@ public final class RunbookPage {
     }
 
     private static String sentence(String words) {
-        return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1) + ".";
+        return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
     }
 
     /** Some causes are called like a condition, so their headings say what they are. */
-    private static String link(Cause cause) {
+    private static String link(CauseSpec cause) {
         return link(cause.key(), "cause-" + cause.key());
     }
 

@@ -15,6 +15,7 @@ import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.ProfileCondition;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.ThresholdRule;
+import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.config.NumberRange;
 import io.quorumwatch.config.ProfileFiles;
 import io.quorumwatch.config.ThresholdOverride;
@@ -240,7 +241,7 @@ final class CatalogueParser {
                 node.get("availability").oneOf(List.of(Availability.values()), base.availability()),
                 node.has("summary") ? template(node.get("summary"), rule) : base.summary(),
                 node.has("description") ? template(node.get("description"), rule) : base.description(),
-                node.has("remedy") ? template(node.get("remedy"), rule) : base.remedy(),
+                node.has("remedy") ? StepTemplate.read(node.get("remedy"), limits.keySet()) : base.remedy(),
                 node.has("blind-spot") ? template(node.get("blind-spot"), rule) : base.blindSpot(),
                 node.has("explains") ? explains : base.explains(),
                 rule != null || node.has("needs") ? needs : base.needs(),

@@ -5,6 +5,7 @@ import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
+import io.quorumwatch.desk.diagnosis.Diagnoses;
 import io.quorumwatch.source.scrape.PageFormat;
 import java.time.Duration;
 import java.util.Arrays;
@@ -53,6 +54,7 @@ public final class ProfileFile {
         pages.allowOnly("format", "path", "patience");
         ProfileNode deriver = layers.last("deriver");
         Catalogue catalogue = new CatalogueParser(layers, roles.all(), roles.inGroup()).parse();
+        Diagnoses.validate(catalogue);
         return new Profile(
                 layers.top().name(),
                 terms(layers, roles, pages),
