@@ -29,17 +29,17 @@ final class AbsenceDiagnosis implements Diagnosis {
     private static String howItIsGone(MemberCase member) {
         Instant since = member.outage().failsSoSince();
         if (ProcessFacts.lostItsName(member)) {
-            return "its name has not been known since " + time(since);
+            return "its host name has not resolved since " + time(since);
         }
         return member.gone()
                 ? "its port has refused connections since " + time(since)
-                : "whoever takes its connections does not reach it: "
+                : "a proxy accepts connections but cannot reach it: "
                         + member.look().failureText();
     }
 
     private static Hypothesis stopped(CaseFile file, MemberCase member, Instant now) {
         String name = member.name();
-        boolean aggregator = member.role().equals("aggregator");
+
         boolean standIn = !member.gone() && ProcessFacts.isGone(file, member);
         // Who has no bonds leaves no peers who could tell.
         boolean untold = !member.inCommittee()
@@ -48,17 +48,17 @@ final class AbsenceDiagnosis implements Diagnosis {
         Fact refuses = Fact.of(
                 Truth.seen(member.looked(), member.gone() || standIn || untold),
                 () -> name + ": " + howItIsGone(member),
-                () -> name + ": its port does not refuse connections",
-                () -> name + " has not been looked at yet");
+                () -> name + ": its port no longer refuses connections",
+                () -> name + " has not been scraped yet");
         Fact wasThere = Fact.of(
                 member.everStarted(),
                 () -> name + " was running before",
-                () -> name + " has not been seen running since the watch began");
+                () -> name + " has not been seen running since monitoring began");
         List<Fact> required = new ArrayList<>(List.of(refuses));
         if (untold) {
             required.add(new Fact(
                     Truth.UNKNOWN,
-                    () -> "whether " + name + " has ended, or only the way to it (nobody has a bond to it)"));
+                    () -> "whether " + name + " has stopped or is only unreachable (no peer reports on it)"));
         }
         boolean kept = Bonds.keptTo(file, member, now);
         // Who was missing from the beginning and comes up is among its peers a moment before its own page is looked at
@@ -68,43 +68,49 @@ final class AbsenceDiagnosis implements Diagnosis {
         if (kept || comes) {
             required.add(new Fact(
                     Truth.UNKNOWN,
-                    () -> "whether " + name + " runs: its port refuses connections, but "
-                            + (kept ? "its peers have kept their bonds to it" : "peers show bonds to it")));
+                    () -> "whether " + name + " is running: its port refuses connections, but "
+                            + (kept
+                                    ? "its peers have kept their " + file.term("links") + " to it"
+                                    : "peers report " + file.term("links") + " to it")));
         }
         boolean tooEarly = wasThere.isTrue() && Bonds.keptSoFar(file, member, now);
         if (tooEarly) {
             // That it ran before tells nothing of a page that alone is gone.
             required.add(wasThere);
         }
-        List<Fact> supporting = new ArrayList<>(List.of(tooEarly ? Bonds.peersWillTell(member) : wasThere));
+        List<Fact> supporting = new ArrayList<>(List.of(tooEarly ? Bonds.peersWillTell(file, member) : wasThere));
         if (member.inCommittee() && file.plan().timing(Condition.BOND_MISSING) != null) {
             supporting.add(Bonds.lostTo(file, member));
         }
         Truth removed = Removal.of(file, member);
         if (removed == Truth.TRUE) {
-            supporting.add(new Fact(
-                    Truth.TRUE, () -> name + " was removed from the cluster: its leader does not count it any more"));
+            supporting.add(
+                    new Fact(Truth.TRUE, () -> name + " was removed from the cluster: the leader no longer lists it"));
         }
         return new Hypothesis(
-                aggregator ? Cause.AGGREGATOR_STOPPED : Cause.MEMBER_STOPPED,
+                Cause.MEMBER_STOPPED,
                 name,
                 required,
                 supporting,
                 standIn
-                        ? List.of(runsElsewhere(member))
-                        : List.of(ProcessFacts.answersUnusably(member), runsElsewhere(member)),
-                () -> switch (removed) {
-                    case TRUE -> Steps.forget(member.member());
-                    case UNKNOWN -> Steps.lookAtProcess(member.member()) + Steps.UNLESS_REMOVED;
-                    case FALSE -> Steps.lookAtProcess(member.member());
-                });
+                        ? List.of(runsElsewhere(file, member))
+                        : List.of(ProcessFacts.answersUnusably(member), runsElsewhere(file, member)),
+                () -> Step.of(
+                        removed == Truth.TRUE
+                                ? "member-stopped.removed"
+                                : kept || !member.everStarted()
+                                        ? "member-stopped.unconfirmed"
+                                        : removed == Truth.UNKNOWN
+                                                ? "member-stopped.maybe-removed"
+                                                : Cause.MEMBER_STOPPED,
+                        member));
     }
 
-    private static Fact runsElsewhere(MemberCase member) {
+    private static Fact runsElsewhere(CaseFile file, MemberCase member) {
         return Fact.of(
                 Bonds.backTo(member),
-                () -> "all peers have bonds to " + member.name() + " again",
-                () -> "its peers have not all bonds to " + member.name() + " again");
+                () -> "all peers have " + file.term("links") + " to " + member.name() + " again",
+                () -> "not all peers have " + file.term("links") + " to " + member.name() + " again");
     }
 
     /** It was never there, or it answers and has never been in the committee while the others are. */
@@ -124,34 +130,35 @@ final class AbsenceDiagnosis implements Diagnosis {
                         ? shown == Truth.TRUE ? Truth.FALSE : Truth.UNKNOWN
                         : Truth.seen(member.looked(), never),
                 () -> absent
-                        ? name + " has never answered since the watch began"
-                        : name + " has answered without its group since "
-                                + time(member.membership().outsideSince()) + " and has never been bonded",
+                        ? name + " has not responded since monitoring began"
+                        : name + " has been running outside the " + file.term("cluster") + " since "
+                                + time(member.membership().outsideSince()) + " and has never had a "
+                                + file.term("link"),
                 () -> member.inCommittee() && (member.membership().everBonded() || never)
-                        ? name + " has been in the committee"
+                        ? name + " has joined the " + file.term("cluster")
                         : name + " has been seen running",
                 () -> never
-                        ? "whether " + name + " has ever been bonded: its peers disagree"
-                        : name + " has not been looked at yet");
+                        ? "whether " + name + " ever joined: its peers disagree"
+                        : name + " has not been scraped yet");
         Fact othersRun = absent
                 ? Fact.of(
                         file.committee().stream().anyMatch(MemberCase::answers),
-                        () -> "other members answer",
-                        () -> "no other member answers either")
+                        () -> "other members respond",
+                        () -> "no other member responds either")
                 : Fact.of(
                         file.joined() >= file.plan().terms().majority(),
-                        () -> "a majority is in its group",
+                        () -> "a majority has joined",
                         () -> "the others have not joined either");
         Fact startSeen = Fact.of(
                 absent && begun,
-                () -> "the committee was seen to begin without " + name,
-                () -> "the committee was not seen to begin without " + name);
+                () -> "the " + file.term("cluster") + " started without " + name,
+                () -> "the " + file.term("cluster") + " was not seen starting without " + name);
         List<Fact> required = new ArrayList<>(List.of(neverSeen, othersRun));
         if (absent && member.look().isSilent() && !begun) {
             // Whoever takes connections runs; it may have done so for long, and stand still since before the watch
             // began.
             required.add(new Fact(
-                    Truth.UNKNOWN, () -> "whether " + name + ", which takes connections, was in the committee before"));
+                    Truth.UNKNOWN, () -> "whether " + name + ", which accepts connections, had joined earlier"));
         }
         return new Hypothesis(
                 Cause.MEMBER_NEVER_JOINED,
@@ -159,16 +166,12 @@ final class AbsenceDiagnosis implements Diagnosis {
                 required,
                 List.of(startSeen),
                 List.of(),
-                () -> absent
-                        ? (member.look().isSilent()
-                                        ? Steps.lookAtState(member.member()) + "; if it does not run, start "
-                                        : "start ")
-                                + name + " on " + Steps.host(member.member())
-                                + (file.findsPeersByGossip()
-                                        ? ", or correct the committee's size if it is not meant to exist"
-                                        : file.listsItsMembers() ? Steps.UNLESS_REMOVED : "")
-                        : Remedies.outsider(
-                                member.member(),
-                                file.findsPeersByGossip() ? " (universe, bootstrap peers, committee secret)" : ""));
+                () -> Step.of(
+                        !absent
+                                ? Cause.MEMBER_NEVER_JOINED
+                                : member.look().isSilent()
+                                        ? "member-never-joined.silent"
+                                        : "member-never-joined.absent",
+                        member));
     }
 }

@@ -1,203 +1,192 @@
 package io.quorumwatch.desk.diagnosis;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Candidate.CauseId;
+import io.quorumwatch.desk.diagnosis.Candidate.Status;
 import io.quorumwatch.desk.evidence.CaseFile;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the causes of one incident after the other. While things calm down a cause is gone already; what it was stays known until
- * something goes wrong that it does not explain (decision 0003). Pure.
+ * Ranks the causes of one incident. The cause of the most severe condition is first. Ties are broken by {@link Status}, likelihood, the
+ * number of conditions explained and the order of the runbook, never by the order of the members. Pure.
  */
 public final class CauseFinder {
 
     private final CaseFile file;
-    private final KnownCauses known = new KnownCauses();
-    private final Aftermath aftermath;
-
-    /** The causes of the open incident as they were found, whatever has come of them since. */
-    private List<RankedCause> asFound = List.of();
-
-    /** Until when an agent that has taken an open incident over knows too little to say more of it; null when it has not. */
-    private @Nullable Instant resumedUntil;
-
-    /** Members that an agent before this one had found to have failed: they had been there. */
-    private Set<String> joinedBefore = Set.of();
+    private final CauseGraph graph;
+    private final CauseHistory history;
+    private @Nullable Incident restored;
+    private Instant restoredUntil = Instant.MIN;
+    private Set<String> advice = Set.of();
+    private boolean adviceChanged;
 
     public CauseFinder(CaseFile file) {
         this.file = file;
-        aftermath = new Aftermath(file);
+        graph = new CauseGraph(file);
+        history = new CauseHistory(file);
     }
 
-    /**
-     * The causes of what fires, the likeliest first, then those of what else the incident was; never empty.
-     *
-     * @param before the open incident; null while there is none
-     * @param conditions all conditions of the incident, those included that have calmed
-     */
-    public List<RankedCause> causes(
-            List<Verdict> firing, @Nullable Incident before, Collection<IncidentCondition> conditions, Instant now) {
-        return UnstoredData.spare(file, found(firing, before, conditions, now));
+    /** Continues an incident from the journal. Its causes are kept until there is enough new evidence. */
+    public void resume(Incident incident, Instant now) {
+        restored = incident;
+        restoredUntil = now.plus(CaseFile.SETTLES);
+        history.restore(incident, now);
     }
 
-    private List<RankedCause> found(
-            List<Verdict> firing, @Nullable Incident before, Collection<IncidentCondition> conditions, Instant now) {
-        if (before != null && (firing.isEmpty() || (resumedUntil != null && now.isBefore(resumedUntil)))) {
-            return before.causes();
+    /** The causes of the open incident; never empty. */
+    public List<RankedCause> causes(List<Verdict> firing, Instant now) {
+        CauseReport report = new CauseReport(file, history, now);
+        if (restored != null && now.isBefore(restoredUntil)) {
+            return report.restored(restored.causes());
         }
-        List<Hypothesis> considered = Runbook.consider(file, now);
-        considered.removeIf(hypothesis -> hypothesis.cause() == Cause.MEMBER_NEVER_JOINED
-                && hypothesis.subject() != null
-                && joinedBefore.contains(hypothesis.subject()));
-        List<RankedCause> standing = standing(considered, firing, before, conditions, now);
-        if (before == null) {
-            return standing;
-        }
-        List<RankedCause> past = aftermath.asOfNow(
-                considered,
-                PastCauses.of(before.causes(), standing, conditions, considered),
-                isUnknown(standing) ? firing : List.of(),
-                now);
-        // What brought about the worst of it is the first thing to know, also where something new has no known cause.
-        boolean nothingNew = isUnknown(standing) || isGuess(standing);
-        return nothingNew && explainLoudest(past, firing)
-                ? Stream.concat(past.stream(), standing.stream()).toList()
-                : Stream.concat(standing.stream(), past.stream()).toList();
-    }
-
-    private static boolean explainLoudest(List<RankedCause> causes, List<Verdict> firing) {
-        Verdict loudest = Runbook.loudest(firing);
-        Condition condition = loudest == null ? null : Condition.ofKey(loudest.condition());
-        return causes.stream().anyMatch(cause -> Cause.of(cause.cause()).explains(condition));
-    }
-
-    private List<RankedCause> standing(
-            List<Hypothesis> considered,
-            List<Verdict> firing,
-            @Nullable Incident before,
-            Collection<IncidentCondition> conditions,
-            Instant now) {
-        List<RankedCause> found = Runbook.causes(considered, file, firing);
-        if (before == null) {
-            return note(found);
-        }
-        if (resumedUntil != null && isGuess(found) && isUnknown(before.causes())) {
-            // Who saw it begin found nothing; who did not has no better guess.
-            return Runbook.causes(List.of(), file, firing);
-        }
-        if (known.isAnother(found)) {
-            List<RankedCause> firm = replacing(considered, firing, before, conditions);
-            boolean stays = isUnknown(firm) || isGuess(firm) || isNoLikelierThanResumed(firm, firing);
-            found = stays ? known(considered, firing, before, conditions, found, now) : firm;
-        } else if (isNoLikelierThanResumed(found, firing)) {
-            return known(considered, firing, before, conditions, found, now);
-        }
-        if (isUnknown(found) || isGuess(found)) {
-            return known(considered, firing, before, conditions, found, now);
-        }
-        return note(found);
-    }
-
-    private List<RankedCause> note(List<RankedCause> found) {
-        known.note(found);
-        aftermath.stand(found);
-        asFound = found;
-        return found;
-    }
-
-    /**
-     * The incident is one that an agent before this one had opened, with these causes. That one saw it begin: what this one finds must
-     * be likelier to take their place, and is nothing yet while it has hardly looked.
-     */
-    public void resume(List<RankedCause> before, Instant now) {
-        known.note(before);
-        asFound = before;
-        resumedUntil = now.plus(CaseFile.SETTLES);
-        joinedBefore = failed(before);
-    }
-
-    /** The incident is over: what comes next is another. */
-    public void forget() {
-        known.forget();
-        aftermath.forget();
-        asFound = List.of();
-        resumedUntil = null;
-        joinedBefore = Set.of();
-    }
-
-    private static Set<String> failed(List<RankedCause> causes) {
-        Set<String> failed = new HashSet<>();
-        causes.forEach(cause -> failed.addAll(cause.subjects()));
-        causes.stream()
-                .filter(cause -> cause.cause().equals(Cause.MEMBER_NEVER_JOINED.key()))
-                .forEach(cause -> failed.removeAll(cause.subjects()));
-        return failed;
-    }
-
-    private static boolean isUnknown(List<RankedCause> causes) {
-        return causes.get(0).cause().equals(RankedCause.UNKNOWN);
-    }
-
-    /** What is merely possible takes the place of nothing that was found. */
-    private static boolean isGuess(List<RankedCause> causes) {
-        return causes.get(0).likelihood() == Likelihood.POSSIBLE;
-    }
-
-    /** Who saw it begin knows best, of all that fires by its doing: another member's fault is none. */
-    private boolean isNoLikelierThanResumed(List<RankedCause> causes, List<Verdict> firing) {
-        return resumedUntil != null
-                && !asFound.isEmpty()
-                && firing.stream()
-                        .allMatch(verdict ->
-                                asFound.stream().anyMatch(cause -> Symptoms.explains(cause, verdict.topic())))
-                && causes.get(0).likelihood().compareTo(asFound.get(0).likelihood()) <= 0;
-    }
-
-    /** The causes among those that may take the place of what was found. */
-    private List<RankedCause> replacing(
-            List<Hypothesis> considered,
-            List<Verdict> firing,
-            Incident before,
-            Collection<IncidentCondition> conditions) {
-        Instant began = conditions.stream()
-                .map(IncidentCondition::since)
-                .min(Comparator.naturalOrder())
-                .orElse(before.openedAt());
-        List<Hypothesis> newer = considered.stream()
-                .filter(hypothesis -> hypothesis.mayReplaceWhatBegan(began))
+        List<Hypothesis> considered = Diagnoses.of(file.plan().catalogue()).consider(file, now);
+        considered.removeIf(this::contradictsJournal);
+        List<Candidate> ranking = history.merge(candidates(considered, firing), considered, firing, now);
+        demoteStarvation(ranking);
+        List<Verdict> unexplained = firing.stream()
+                .filter(verdict -> ranking.stream().noneMatch(candidate -> candidate.explains(verdict.topic())))
                 .toList();
-        return Runbook.causes(newer, file, firing);
+        if (!unexplained.isEmpty()) {
+            ranking.removeIf(candidate -> candidate.is(Cause.UNKNOWN));
+            ranking.add(UnknownCause.of(file, unexplained));
+        }
+        ranking.sort(bestSupportedFirst(firing));
+        Map<Topic, Candidate> leading = new HashMap<>();
+        ranking.forEach(
+                candidate -> candidate.explained().forEach(verdict -> leading.putIfAbsent(verdict.topic(), candidate)));
+        ranking.sort(Comparator.comparingInt(candidate -> -graph.weight(candidate.explained().stream()
+                .filter(verdict -> candidate.equals(leading.get(verdict.topic())))
+                .toList())));
+        history.store(ranking, leading, now);
+        ranking.removeIf(candidate ->
+                (candidate.status() == Status.FALLBACK || candidate.status().isPast())
+                        && history.get(candidate.id()) == null);
+        if (ranking.isEmpty()) {
+            ranking.add(UnknownCause.of(file, firing));
+        }
+        List<RankedCause> causes = report.open(ranking, leading, firing);
+        adviceChanged = !advice.isEmpty() && !advice.equals(report.templates());
+        advice = report.templates();
+        return causes;
     }
 
-    /** What was found before, where it explains all that fires; otherwise this. */
-    private List<RankedCause> known(
-            List<Hypothesis> considered,
-            List<Verdict> firing,
-            Incident before,
-            Collection<IncidentCondition> conditions,
-            List<RankedCause> otherwise,
-            Instant now) {
-        Set<Topic> fire = firing.stream().map(Verdict::topic).collect(Collectors.toSet());
-        Set<Topic> ever = conditions.stream().map(IncidentCondition::topic).collect(Collectors.toSet());
-        List<RankedCause> shown = asFound.isEmpty() ? before.causes() : asFound;
-        List<RankedCause> stays = known.of(fire, ever, shown, cause -> Runbook.rulesOut(considered, cause));
-        if (stays == null) {
-            return otherwise;
+    /** Whether the last review chose other remedies than the one before. Changing values within a step do not count. */
+    public boolean adviceChanged() {
+        return adviceChanged;
+    }
+
+    /** The causes of the incident once it is resolved; never empty. */
+    public List<RankedCause> conclude(Instant now) {
+        List<Candidate> causes = history.conclude(now);
+        return new CauseReport(file, history, now)
+                .resolved(causes.isEmpty() ? List.of(UnknownCause.of(file, List.of())) : causes);
+    }
+
+    /** Whether the cause can produce the condition. */
+    public boolean explains(RankedCause cause, String condition) {
+        return graph.explains(cause.cause(), condition);
+    }
+
+    /** A member that the previous agent saw fail had joined, and a guess is no better than what that agent could not explain. */
+    private boolean contradictsJournal(Hypothesis hypothesis) {
+        if (restored == null) {
+            return false;
         }
-        asFound = stays;
-        return aftermath.asOfNow(considered, stays, firing, now);
+        if (hypothesis.likelihood() == Likelihood.POSSIBLE && history.isRestored(new CauseId(Cause.UNKNOWN, null))) {
+            return true;
+        }
+        String subject = hypothesis.subject();
+        return subject != null
+                && hypothesis.cause().equals(Cause.MEMBER_NEVER_JOINED)
+                && !history.isRestored(new CauseId(Cause.MEMBER_NEVER_JOINED, subject))
+                && restored.causes().stream().anyMatch(cause -> cause.subjects().contains(subject));
+    }
+
+    /** The hypotheses that hold and explain a firing condition (or, unless guessed, a pending one), and the self-explanatory conditions. */
+    private Map<CauseId, Candidate> candidates(List<Hypothesis> considered, List<Verdict> firing) {
+        Collection<Verdict> symptoms = file.verdicts().symptoms();
+        Map<CauseId, Candidate> candidates = new LinkedHashMap<>();
+        for (Hypothesis hypothesis : considered) {
+            Likelihood likelihood = hypothesis.likelihood();
+            Predicate<Verdict> explains = verdict -> hypothesis.reach().covers(verdict.since())
+                    && graph.explains(hypothesis.cause(), hypothesis.subject(), verdict);
+            if (likelihood != null
+                    && (likelihood == Likelihood.POSSIBLE ? firing : symptoms)
+                            .stream().anyMatch(explains)) {
+                Candidate candidate = new Candidate(
+                        new CauseId(hypothesis.cause(), hypothesis.subject()),
+                        likelihood == Likelihood.POSSIBLE ? Status.GUESS : Status.ACTIVE,
+                        likelihood,
+                        Evidence.of(hypothesis),
+                        hypothesis.next().get(),
+                        firing.stream().filter(explains).toList(),
+                        hypothesis.reach());
+                candidates.merge(candidate.id(), candidate, CauseFinder::stronger);
+            }
+        }
+        for (Verdict verdict : firing) {
+            if (file.runbook().isSelfExplanatory(verdict.condition())) {
+                Evidence evidence = new Evidence(List.of(ConditionDiagnosis.describe(verdict)), List.of(), List.of());
+                candidates.computeIfAbsent(
+                        new CauseId(verdict.condition(), verdict.subject()),
+                        id -> new Candidate(
+                                id,
+                                Status.FALLBACK,
+                                Likelihood.LIKELY,
+                                evidence,
+                                Step.about(verdict.condition(), verdict),
+                                List.of(verdict),
+                                Hypothesis.Reach.ALL));
+            }
+        }
+        return candidates;
+    }
+
+    private static Candidate stronger(Candidate first, Candidate second) {
+        int order = first.likelihood().compareTo(second.likelihood());
+        if (order != 0) {
+            return order > 0 ? first : second;
+        }
+        return first.reach().tentative() ? second.plus(first) : first.plus(second);
+    }
+
+    /** Starvation is inferred from timing. A refused port is direct evidence and outranks it. */
+    private static void demoteStarvation(List<Candidate> ranking) {
+        if (ranking.stream()
+                .anyMatch(candidate -> candidate.is(Cause.MEMBER_STOPPED) && candidate.status() == Status.ACTIVE)) {
+            ranking.replaceAll(candidate -> candidate.is(Cause.MEMBER_STARVED) && candidate.status() == Status.ACTIVE
+                    ? candidate.as(Status.SECONDARY)
+                    : candidate);
+        }
+    }
+
+    private Comparator<Candidate> bestSupportedFirst(List<Verdict> firing) {
+        Verdict worst = firing.stream().min(graph.mostSevereFirst()).orElse(null);
+        return Comparator.comparingInt((Candidate candidate) -> candidate.status().tier)
+                .thenComparing(
+                        candidate -> candidate.status().isPast() ? history.get(candidate.id()) : null,
+                        Comparator.nullsLast(history.pastOrder()))
+                .thenComparing(Candidate::likelihood, Comparator.reverseOrder())
+                .thenComparing(candidate -> worst == null || !candidate.explains(worst.topic()))
+                .thenComparingLong(candidate -> -candidate.conditionCount())
+                .thenComparingInt(
+                        candidate -> file.runbook().position(candidate.id().cause()))
+                .thenComparing(candidate -> candidate.id().cause())
+                .thenComparing(candidate ->
+                        !file.plan().inCommittee(String.valueOf(candidate.id().subject())))
+                .thenComparing(candidate -> String.valueOf(candidate.id().subject()));
     }
 }

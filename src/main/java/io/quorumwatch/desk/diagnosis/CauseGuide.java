@@ -1,96 +1,108 @@
 package io.quorumwatch.desk.diagnosis;
 
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
+import io.quorumwatch.catalogue.runbook.Remedy;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.catalogue.runbook.StepTemplate;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.MemberConfig.Access;
-import io.quorumwatch.config.MemberConfig.LogSource;
+import io.quorumwatch.config.Parameters;
 import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
-/**
- * A cause for people who read about it before anything has happened.
- *
- * @param meaning what is true when it is the cause
- * @param next the first thing to do, in the words of an incident, for the member {@link #MEMBER}
- */
-public record CauseGuide(String meaning, String next) {
+/** The remedies of a profile rendered for an example member, for the generated runbook. */
+public final class CauseGuide {
 
-    /** The member of all examples: its name, its host and its systemd unit. */
+    /** The member of all examples. */
     public static final MemberConfig MEMBER = new MemberConfig(
             "server-1",
-            "committee",
+            "member",
             URI.create("http://host-1:9100/metrics"),
-            Access.PLAIN,
-            new LogSource("journal", Map.of("unit", "server.service")));
+            MemberConfig.Access.PLAIN,
+            new MemberConfig.LogSource("journal", Map.of("unit", "server.service")));
 
-    /** What there is to say about the cause. */
-    public static CauseGuide of(Cause cause) {
-        return switch (cause) {
-            case WATCHER_CUT_OFF ->
-                guide("the agent is the one that cannot see; the members still see one another", Remedies.ownNetwork());
-            case PLANNED_WORK ->
-                guide(
-                        "work on the member or the cluster is declared, and need not be over yet",
-                        Remedies.plannedWork("the end that is declared"));
-            case ATTESTATION_EXPIRED ->
-                guide(
-                        "a member's ticket has run out: it lives, and all others refuse it",
-                        Remedies.expiredTicket(MEMBER));
-            case CLOCK_SKEW ->
-                guide("a member is refused because its clock or its peers' clocks are off", Remedies.clock(MEMBER));
-            case IMAGE_MISMATCH ->
-                guide("a member runs another image than the committee expects", Remedies.image(MEMBER));
-            case WRONG_GROUP -> guide("a member is in another group or network than its peers", Remedies.group(MEMBER));
-            case AGGREGATOR_CRASH_LOOP ->
-                guide("the aggregator starts again and again", Remedies.aggregatorCrashes(MEMBER));
-            case AGGREGATOR_STOPPED -> guide("the aggregator's port refuses connections", Steps.lookAtProcess(MEMBER));
-            case MEMBER_STOPPED ->
-                guide(
-                        "a member's port refuses connections, and its peers lose their bonds to it",
-                        Steps.lookAtProcess(MEMBER));
-            case MEMBER_FROZEN ->
-                guide(
-                        "a member takes connections and does not answer, or answers while its group stands still",
-                        Remedies.standstill(MEMBER));
-            case MEMBER_NEVER_JOINED ->
-                guide("the committee has more members than were ever seen in it", Remedies.outsider(MEMBER, ""));
-            case RELAY_UNREACHABLE -> guide("members answer with empty pages and never join", Remedies.relay());
-            case SPLIT_AT_START ->
-                guide(
-                        "the members have not come together since they began, so that several lead",
-                        Remedies.rivals("the leader with fewer bonds, or of equals the one that has committed less"));
-            case NETWORK_PARTITION ->
-                guide(
-                        "the bonds form two or more fragments, whose members all answer the agent",
-                        Remedies.partition("fragments"));
-            case LINK_CUT ->
-                guide("exactly one link between two members that answer is missing", Remedies.link("the link"));
-            case ATTESTATION_REFUSED -> guide("a member is refused, and no log tells why", Remedies.refusal(MEMBER));
-            case MEMBER_STARVED ->
-                guide("a member answers late and in bursts, without a restart", Remedies.starvation(MEMBER));
-            case MEMBER_RESTARTED ->
-                guide("a member began anew and is catching up", Steps.readLog(MEMBER, Steps.HOW_IT_ENDED));
-            case CLIENTS_ABSENT ->
-                guide(
-                        "the committee is whole, and rounds have nobody in them",
-                        Remedies.clients(Steps.page(MEMBER, "zipnet_client_registry_size")));
-            case DISK_SLOW -> guide("a member's disk was slow before the symptom", Remedies.disk(MEMBER));
-            case NETWORK_SLOW ->
-                guide("round trips between members were slow before the symptom", Remedies.network(MEMBER));
-            case UNKNOWN ->
-                guide(
-                        "none of these fits what is seen",
-                        "read what was found for and against each of them, and the blind spots of the cluster");
-        };
+    private CauseGuide() {}
+
+    /** What is true when this is the cause. */
+    public static String summary(WatchPlan plan, CauseSpec cause) {
+        return example(plan).render(cause.key(), cause.summary());
     }
 
-    /** The first thing to do about a condition whose cause need not be found, for the same member; null for all others. */
-    public static @Nullable String remedy(Condition condition) {
-        return Remedies.of(condition, MEMBER);
+    /** As {@link #steps(WatchPlan, String)}, with the profile's default thresholds. */
+    public static List<String> steps(Catalogue catalogue, String key) {
+        return steps(examplePlan(catalogue), key);
     }
 
-    private static CauseGuide guide(String meaning, String next) {
-        return new CauseGuide(meaning, next);
+    /** The remedy of a cause or condition with all its variants, each labelled with when it applies; empty if it has none. */
+    public static List<String> steps(WatchPlan plan, String key) {
+        List<String> steps = new ArrayList<>();
+        Runbook.of(plan.catalogue()).remedies().forEach((name, alternatives) -> {
+            if (name.equals(key) || name.startsWith(key + ".")) {
+                for (Remedy remedy : alternatives) {
+                    steps.add(label(name.substring(key.length()), remedy, alternatives.size() > 1)
+                            + example(plan).render(name, remedy.template()));
+                }
+            }
+        });
+        return steps;
+    }
+
+    /** A plan for a cluster that consists of the example member. */
+    public static WatchPlan examplePlan(Catalogue catalogue) {
+        Duration interval = Duration.ofSeconds(1);
+        return WatchPlan.of(
+                new ClusterConfig(
+                        "CLUSTER",
+                        "PROFILE",
+                        interval,
+                        interval,
+                        false,
+                        Parameters.NONE,
+                        Map.of(),
+                        List.of(MEMBER),
+                        null),
+                Set.of(MEMBER.role()),
+                catalogue.thresholds());
+    }
+
+    private static StepTemplate example(WatchPlan plan) {
+        return new StepTemplate(plan, MEMBER, null, Map.of());
+    }
+
+    private static String label(String variant, Remedy remedy, boolean oneOfSeveral) {
+        List<String> parts = new ArrayList<>();
+        if (!variant.isEmpty()) {
+            parts.add(variant.substring(1).replace('-', ' '));
+        }
+        if (remedy.destructive()) {
+            parts.add("destructive");
+        }
+        remedy.requires().forEach(precondition -> parts.add("only if " + describe(precondition)));
+        remedy.unless().forEach(precondition -> parts.add("unless " + describe(precondition)));
+        if (oneOfSeveral && !remedy.isConditional()) {
+            parts.add("otherwise");
+        }
+        return parts.isEmpty() ? "" : "(" + String.join("; ", parts) + ") ";
+    }
+
+    private static String describe(String precondition) {
+        if (precondition.equals(Remedy.HEALTHY_MAJORITY)) {
+            return "a healthy majority of other members holds the data";
+        }
+        if (precondition.startsWith("detail.")) {
+            return "the evidence has `" + precondition.substring("detail.".length()) + "`";
+        }
+        if (precondition.startsWith("member.")) {
+            return "the member has `" + precondition.substring("member.".length()) + "`";
+        }
+        return precondition.startsWith("role=")
+                ? "the role is " + precondition.substring("role=".length())
+                : "`" + precondition + "` is active";
     }
 }

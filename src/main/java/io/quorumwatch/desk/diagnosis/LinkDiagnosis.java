@@ -55,10 +55,10 @@ final class LinkDiagnosis implements Diagnosis {
         return new Hypothesis(
                 Cause.LINK_CUT,
                 link,
-                List.of(new Fact(Truth.UNKNOWN, () -> "whether " + link + " is missing by itself")),
+                List.of(new Fact(Truth.UNKNOWN, () -> "whether " + link + " is an independent failure")),
                 List.of(),
-                List.of(new Fact(Truth.TRUE, () -> "other links are missing, too")),
-                () -> Remedies.link(link));
+                List.of(new Fact(Truth.TRUE, () -> "other links are also down")),
+                () -> Step.of(Cause.LINK_CUT).with("link", link));
     }
 
     private static Hypothesis onlyLink(CaseFile file, CommitteeShape shape, Instant now) {
@@ -69,53 +69,51 @@ final class LinkDiagnosis implements Diagnosis {
         boolean one = edges.size() == 1 && !parted && !several && !isBack(file, edges.get(0));
         Fact edge = Fact.of(
                 Truth.seen(known, file.stands(Condition.PARTITION) && one),
-                () -> "exactly one link between members that answer is missing: " + Fact.list(edges),
+                () -> "exactly one link between reachable members is down: " + Fact.list(edges),
                 () -> whyNotOne(edges, several, parted),
-                () -> "the shape of the bonds");
+                () -> "which members are connected");
         Fact connected = Fact.of(
                 Truth.seen(known, !parted),
-                () -> "the rest of the committee is connected",
-                () -> "the committee is in fragments",
-                () -> "whether the rest of the committee is connected");
+                () -> "the rest of the " + file.term("cluster") + " is connected",
+                () -> "the " + file.term("cluster") + " is partitioned",
+                () -> "whether the rest of the " + file.term("cluster") + " is connected");
         String link = edges.size() == 1 ? edges.get(0) : null;
         List<Fact> required = new ArrayList<>(List.of(edge, connected));
         if (link != null) {
             required.add(Fact.of(
                     file.missingEdges().isNoRemainder(link, now),
-                    () -> "no other link was missing with it",
-                    () -> "other links were missing with it, and it may be the last to come back"));
+                    () -> "no other link failed with it",
+                    () -> "other links failed with it, and it may be the last to recover"));
             boolean alone = file.missingEdges()
                     .wouldOthersHaveFollowed(link, file.plan().terms().pollEvery());
             required.add(Fact.of(
                     alone ? Truth.TRUE : Truth.UNKNOWN,
-                    () -> "no other link of its ends has followed in the time that bonds take to be given up",
-                    () -> "other links of its ends are missing",
-                    () -> "whether other links of its ends follow: it has not been missing alone for long"));
+                    () -> "no other link of these members failed within the peer timeout",
+                    () -> "other links of these members are down",
+                    () -> "whether other links of these members will fail: the peer timeout has not passed yet"));
         }
         return linkCut(file, link, required, now);
     }
 
     private static String whyNotOne(List<String> edges, boolean severalOnPages, boolean parted) {
         if (edges.isEmpty()) {
-            return "no single link is known to be missing";
+            return "no single link is known to be down";
         }
         if (edges.size() > 1) {
-            return edges.size() + " links are missing";
+            return edges.size() + " links are down";
         }
         if (severalOnPages) {
-            return "by newer pages other links are missing, too";
+            return "the latest scrapes show that other links are also down";
         }
         return parted
-                ? "more is missing than the link " + edges.get(0)
-                : "the link " + edges.get(0) + " is not missing any more";
+                ? "the failure is wider than the link " + edges.get(0)
+                : "the link " + edges.get(0) + " is up again";
     }
 
     /** One link of those that are missing while the others connect everybody. */
     private static Hypothesis oneOfSeveral(CaseFile file, List<String> links, String link, Instant now) {
-        Fact missing = new Fact(
-                Truth.TRUE,
-                () -> "these links between members that answer are missing, and no other has followed: "
-                        + Fact.list(links));
+        Fact missing =
+                new Fact(Truth.TRUE, () -> "only these links between reachable members are down: " + Fact.list(links));
         return linkCut(file, link, List.of(missing), now);
     }
 
@@ -125,14 +123,12 @@ final class LinkDiagnosis implements Diagnosis {
         if (!wasThere(file, link)) {
             // What was missing from the first look on may never have been made.
             required.add(new Fact(
-                    Truth.UNKNOWN,
-                    () -> "whether the link was ever there (it has been missing since the watch began)"));
+                    Truth.UNKNOWN, () -> "whether the link was ever up (it has been down since monitoring began)"));
         }
         ends(file, link).stream()
                 .filter(end -> NetworkDiagnosis.isBackSinceShortly(end, now))
                 .map(end -> new Fact(
-                        Truth.UNKNOWN,
-                        () -> "whether the link has only not been made again since " + end.name() + " is back"))
+                        Truth.UNKNOWN, () -> "whether the link is still forming now that " + end.name() + " is back"))
                 .forEach(required::add);
         return new Hypothesis(
                 Cause.LINK_CUT,
@@ -140,10 +136,10 @@ final class LinkDiagnosis implements Diagnosis {
                 required,
                 List.of(Fact.of(
                         file.committee().stream().allMatch(MemberCase::answers),
-                        () -> "both ends answer us",
-                        () -> "not all members answer us")),
-                List.of(NetworkDiagnosis.startedSplit(file, now), NetworkDiagnosis.refused(file, now)),
-                () -> Remedies.link(link == null ? "the link" : link));
+                        () -> "both ends respond to scrapes",
+                        () -> "not all members respond to scrapes")),
+                List.of(NetworkDiagnosis.startedSplit(file, now)),
+                () -> Step.of(Cause.LINK_CUT).with("link", link == null ? "the link" : link));
     }
 
     /** Whether both ends of the link have been seen with it. */

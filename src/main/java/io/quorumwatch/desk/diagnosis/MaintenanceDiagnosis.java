@@ -64,27 +64,31 @@ final class MaintenanceDiagnosis implements Diagnosis {
         boolean over = work.isOver(now);
         Fact declared = new Fact(
                 Truth.TRUE,
-                () -> "work on " + whom + (over ? " was" : " is") + " declared until " + until
+                () -> "maintenance of " + whom + (over ? " was" : " is") + " scheduled until " + until
                         + (work.reason() == null ? "" : ": " + work.reason()));
         Fact nothingElse = Fact.of(
-                isAll, () -> "nothing fires that is no part of it", () -> "something fires that is no part of it");
+                isAll,
+                () -> "the maintenance window covers all firing conditions",
+                () -> "the maintenance window does not cover all firing conditions");
         hypotheses.add(new Hypothesis(
                 Cause.PLANNED_WORK,
                 member,
                 List.of(declared),
                 List.of(nothingElse),
                 List.of(
-                        Fact.of(over, () -> "it was to be over", () -> "it need not be over"),
-                        Fact.of(!isAll, () -> "something else fires", () -> "nothing else fires")),
-                () -> Remedies.plannedWork(until)));
+                        Fact.of(over, () -> "the maintenance window has ended", () -> "the maintenance window is open"),
+                        Fact.of(!isAll, () -> "other conditions are firing", () -> "no other condition is firing")),
+                () -> Step.of(Cause.PLANNED_WORK).with("until", until)));
         if (over || !isAll) {
             hypotheses.add(new Hypothesis(
                     Cause.PLANNED_WORK,
                     member,
-                    List.of(declared, new Fact(Truth.UNKNOWN, () -> "whether that is behind what fires")),
+                    List.of(
+                            declared,
+                            new Fact(Truth.UNKNOWN, () -> "whether the maintenance caused the firing conditions")),
                     List.of(),
                     List.of(),
-                    () -> Remedies.askWhoWorks(whom),
+                    () -> Step.of("planned-work.exceeded").with("target", whom),
                     new Hypothesis.Reach(null, null, work.until(), false)));
         }
     }

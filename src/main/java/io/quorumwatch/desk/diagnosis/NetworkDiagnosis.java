@@ -39,17 +39,17 @@ final class NetworkDiagnosis implements Diagnosis {
         Fact apart = Fact.of(
                 inPart && !twoSides ? Truth.UNKNOWN : Truth.seen(known, parted || twoSides),
                 () -> fragments != null
-                        ? "the bonds form fragments: " + fragments
+                        ? "the " + file.term("cluster") + " is split into partitions: " + fragments
                         : twoSides
-                                ? "links are missing, and members commit apart from one another"
-                                : alone + " has no bond to any other member that answers",
-                () -> "the bonds form one fragment",
+                                ? "links are down, and members are committing independently"
+                                : alone + " has no " + file.term("link") + " to any other reachable member",
+                () -> "all reachable members are connected",
                 () -> inPart
-                        ? "whether the network is about to part: " + Fact.list(edges)
+                        ? "whether a partition is forming: " + Fact.list(edges)
                                 + (edges.size() > 1
-                                        ? " are missing, and others still connect the members"
-                                        : " is missing, and by newer pages it is not the only one")
-                        : "the shape of the bonds");
+                                        ? " are down, but other links still connect the members"
+                                        : " is down, and the latest scrapes show more links down")
+                        : "which members are connected");
         List<String> hidden = file.committee().stream()
                 .filter(member -> !member.answers() && !member.gone() && mayConnect(file, shape, member))
                 .map(MemberCase::name)
@@ -57,38 +57,38 @@ final class NetworkDiagnosis implements Diagnosis {
         Fact answering = Fact.of(
                 hidden.isEmpty() ? Truth.TRUE : parted ? Truth.UNKNOWN : Truth.FALSE,
                 () -> file.committee().stream().anyMatch(member -> !member.answers() && !member.gone())
-                        ? "none of those that do not answer us connects the fragments"
-                        : file.gone() == 0 ? "all members answer us" : "all members that run answer us",
-                () -> "not all members answer us",
-                () -> "where " + Fact.list(hidden) + " would belong, which does not answer us");
+                        ? "no unreachable member connects the partitions"
+                        : file.gone() == 0
+                                ? "all members respond to scrapes"
+                                : "all running members respond to scrapes",
+                () -> "not all members respond to scrapes",
+                () -> "the partition of " + Fact.list(hidden) + " (not responding to scrapes)");
         List<String> leaders = file.leaders();
         Fact leads = Fact.of(
                 leaders.size() != 1,
-                () -> leaders.isEmpty() ? "no member leads" : "several members lead: " + Fact.list(leaders),
-                () -> "one member leads: " + Fact.list(leaders));
+                () -> leaders.isEmpty()
+                        ? "there is no " + file.term("leader")
+                        : "several members claim to be " + file.term("leader") + ": " + Fact.list(leaders),
+                () -> "there is one " + file.term("leader") + ": " + Fact.list(leaders));
         Fact loss = Fact.of(
                 file.stands(Condition.HISTORY_DIVERGING),
-                () -> "both sides go on committing",
-                () -> "not both sides commit");
+                () -> "both sides are still committing",
+                () -> "at most one side is committing");
         List<Fact> required = new ArrayList<>(known ? List.of(apart, answering) : List.of(apart, answering, leads));
         List<String> back = backAndNotBondedAgain(file, now);
         if (!back.isEmpty()) {
             required.add(new Fact(
                     Truth.UNKNOWN,
                     () -> "whether " + Fact.list(back)
-                            + " merely needs time to bond again: all others have their bonds"));
+                            + " only needs time to reconnect: all other members are connected"));
         }
         return new Hypothesis(
                 Cause.NETWORK_PARTITION,
                 null,
                 required,
                 List.of(leads, loss),
-                List.of(
-                        refused(file, now),
-                        startedSplit(file, now),
-                        passesOn(file, known),
-                        OwnCluster.exists(file, now)),
-                () -> Remedies.partition(sides(file, shape, inPart, twoSides)));
+                List.of(startedSplit(file, now), passesOn(file, known)),
+                () -> Step.of(Cause.NETWORK_PARTITION).with("sides", sides(file, shape, inPart, twoSides)));
     }
 
     /** Whether members of two fragments may have a bond to this one, so that they are not parted at all. */
@@ -113,10 +113,10 @@ final class NetworkDiagnosis implements Diagnosis {
         if (inPart) {
             return "ends of " + Fact.list(shape.missingEdges());
         }
-        return shape.fragments() == null ? "members" : "fragments " + shape.fragments();
+        return shape.fragments() == null ? "members" : "partitions " + shape.fragments();
     }
 
-    /** The few who have come back shortly before, where none of the others lacks a bond to another. */
+    /** The members that came back recently, if all other members are connected to each other. */
     private static List<String> backAndNotBondedAgain(CaseFile file, Instant now) {
         List<String> back = new ArrayList<>();
         List<MemberCase> others = new ArrayList<>();
@@ -127,7 +127,10 @@ final class NetworkDiagnosis implements Diagnosis {
                 others.add(member);
             }
         }
-        boolean whole = others.size() > back.size()
+        boolean restarted = file.committee().stream()
+                .filter(member -> back.contains(member.name()))
+                .allMatch(member -> member.starts().after(now.minus(MissingEdges.BONDS_AGAIN)) > 0);
+        boolean whole = (restarted || others.size() > back.size())
                 && others.stream().allMatch(other -> other.signal(Signal.BONDS) >= others.size() - 1);
         return whole ? back : List.of();
     }
@@ -136,41 +139,15 @@ final class NetworkDiagnosis implements Diagnosis {
     private static Fact passesOn(CaseFile file, boolean bondsKnown) {
         return Fact.of(
                 !bondsKnown && file.stands(Condition.LEAD_CHANGE_STUCK),
-                () -> "a member is stuck while leadership passes on",
-                () -> "no member is stuck while leadership passes on");
-    }
-
-    /**
-     * Where a member is refused, it is alone because the others do not want it, and not because of the network. That may part the others
-     * all the same.
-     */
-    static Fact refused(CaseFile file, Instant now) {
-        List<String> names = file.committee().stream()
-                .filter(member -> member.refusals().stand(now) || TrustDiagnosis.ranOut(member, now))
-                .filter(member -> member.membership().noBondsSince() != null)
-                .map(MemberCase::name)
-                .toList();
-        boolean hidden = file.judgesTickets()
-                && (!file.anyLogFollowed()
-                        || file.committee().stream()
-                                .filter(member -> member.membership().noBondsSince() != null)
-                                .map(member -> Expulsion.of(file, member, now))
-                                .anyMatch(expulsion -> expulsion.refused().truth() == Truth.UNKNOWN));
-        return Fact.of(
-                Truth.seen(
-                        !hidden || !names.isEmpty(),
-                        !names.isEmpty() && file.shape().partsWithout(names) < 2),
-                () -> "the others refuse " + Fact.list(names) + " as unauthorized, or its ticket ran out",
-                () -> names.isEmpty() ? "nobody is refused" : "others than " + Fact.list(names) + " are parted, too",
-                () -> "whether anybody is refused as unauthorized ("
-                        + (file.anyLogFollowed() ? "no log that is read would tell" : "no log is read") + ")");
+                () -> "a member is stuck in a leadership change",
+                () -> "no member is stuck in a leadership change");
     }
 
     static Fact startedSplit(CaseFile file, Instant now) {
         return Fact.of(
                 file.beginning().stillApart(now),
-                () -> "the members have not come together since they began",
-                () -> "the members were together before");
+                () -> "the members have not all connected since they started",
+                () -> "the members were connected earlier");
     }
 
     /** Whoever comes back bonds with one peer after the other. */

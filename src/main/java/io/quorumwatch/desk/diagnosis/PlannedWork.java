@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -55,11 +56,7 @@ public final class PlannedWork {
     }
 
     private Truth includes(Maintenance work, Verdict verdict) {
-        Condition condition = Condition.ofKey(verdict.condition());
-        if (condition == null
-                || condition.audience() != Audience.ON_CALL
-                || verdict.severity() == Severity.CRITICAL
-                || !Cause.PLANNED_WORK.explains(condition)) {
+        if (verdict.severity() == Severity.CRITICAL || !canInclude(file, verdict.condition())) {
             return Truth.FALSE;
         }
         boolean ofEverybody = work.members().isEmpty();
@@ -67,11 +64,21 @@ public final class PlannedWork {
         if (verdict.subject() != null && !ofAnother) {
             return Truth.TRUE;
         }
-        boolean anothersOwn = ofAnother && Symptoms.OWN.contains(condition);
+        boolean anothersOwn = ofAnother && !file.runbook().isShared(verdict.condition());
         if (anothersOwn || work.outage() || !verdict.severity().pages()) {
             return Truth.of(!anothersOwn);
         }
-        return ofEverybody ? Truth.FALSE : isOfThoseAlone(condition, verdict, work.members());
+        Condition condition = Condition.ofKey(verdict.condition());
+        return ofEverybody || condition == null ? Truth.FALSE : isOfThoseAlone(condition, verdict, work.members());
+    }
+
+    /** Whether a maintenance window can cover the condition: it is for the on-call audience and does not put data at risk. */
+    static boolean canInclude(CaseFile file, String key) {
+        ConditionSpec condition = file.plan().condition(key);
+        return condition != null
+                && condition.audience() == Audience.ON_CALL
+                && condition.loudest() != Severity.CRITICAL
+                && !file.runbook().isDataAtRisk(key);
     }
 
     /** Whether the verdict is about this member, or a link of its. */
@@ -129,7 +136,7 @@ public final class PlannedWork {
         return missing.isEmpty() ? Truth.UNKNOWN : Truth.of(missing.stream().allMatch(edge -> names(edge, members)));
     }
 
-    /** A round needs every server and the aggregator: whether these alone are away, or have just begun anew. */
+    /** Whether these are the only members that rounds depend on and that are down or starting. */
     private boolean roundsWaitFor(Set<String> members) {
         Verdict partition = file.verdicts().of(Condition.PARTITION, null);
         if (partition != null && file.stands(Condition.PARTITION) && isTheirs(partition, members) != Truth.TRUE) {
@@ -140,7 +147,9 @@ public final class PlannedWork {
             if (members.contains(member.name())) {
                 boolean begins = member.starts().last() != null && member.startOverAt() == null;
                 waits |= !member.answers() || begins;
-            } else if (!member.answers() && !member.role().equals("client")) {
+            } else if (!member.answers()
+                    && (member.inCommittee()
+                            || file.runbook().isSharedWith(Condition.ROUND_STALL.key(), member.role()))) {
                 return false;
             }
         }

@@ -8,13 +8,13 @@ import io.quorumwatch.desk.evidence.MemberCase;
 import java.time.Duration;
 
 /** What several diagnoses of processes have in common. */
-final class ProcessFacts {
+public final class ProcessFacts {
 
     /** What happened longer ago is no part of an incident. */
-    static final Duration RECENT = Duration.ofMinutes(5);
+    public static final Duration RECENT = Duration.ofMinutes(5);
 
     /** Members need about 6 s to join when all is well (facts/mosaik.md 10.2). */
-    static final Duration JOINS_WITHIN = Duration.ofSeconds(15);
+    public static final Duration JOINS_WITHIN = Duration.ofSeconds(15);
 
     private ProcessFacts() {}
 
@@ -22,7 +22,7 @@ final class ProcessFacts {
      * Whether the member does not run: its port refuses; or its peers have lost it, and somebody else takes its connections, or its name is
      * gone, as a container's is when it ends.
      */
-    static boolean isGone(CaseFile file, MemberCase member) {
+    public static boolean isGone(CaseFile file, MemberCase member) {
         return member.gone() || (mayBeGone(member) && Bonds.lostTo(file, member).isTrue());
     }
 
@@ -39,12 +39,15 @@ final class ProcessFacts {
     static Fact answersUnusably(MemberCase member) {
         return Fact.of(
                 member.look().isUnusable(),
-                () -> member.name() + " answers, but not with a page that can be read: "
+                () -> member.name() + " responds, but the response is unusable: "
                         + member.look().failureText(),
-                () -> member.name() + " gives no other answer");
+                () -> member.name() + " sends no unusable response");
     }
 
     static Fact refusing(MemberCase member) {
-        return Fact.of(member.gone(), () -> member.name() + " refuses connections", () -> member.name() + " listens");
+        return Fact.of(
+                member.gone(),
+                () -> member.name() + " refuses connections",
+                () -> member.name() + " accepts connections");
     }
 }

@@ -18,8 +18,6 @@ import java.util.List;
 /** Processes that began anew, once or again and again. */
 final class RestartDiagnosis implements Diagnosis {
 
-    private static final Duration CRASH_WINDOW = Duration.ofMinutes(10);
-
     /** Members that begin so close to one another may begin together, as long as the committee was not seen to have settled before. */
     private static final Duration ONE_BEGINNING = Duration.ofSeconds(60);
 
@@ -31,9 +29,6 @@ final class RestartDiagnosis implements Diagnosis {
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (MemberCase member : file.members()) {
             hypotheses.add(restarted(file, member, now));
-            if (member.role().equals("aggregator")) {
-                hypotheses.add(crashLoop(member, now));
-            }
         }
         return hypotheses;
     }
@@ -45,7 +40,7 @@ final class RestartDiagnosis implements Diagnosis {
         boolean anew = start != null && (recent || stillOut) && othersRanBefore(file, member, start);
         Fact begun = Fact.of(
                 anew,
-                () -> member.name() + " began anew at " + time(start) + (stillOut ? " and has not joined since" : ""),
+                () -> member.name() + " restarted at " + time(start) + (stillOut ? " and has not joined since" : ""),
                 () -> member.name() + " has not restarted in the last 5 min while others ran");
         boolean catchingUp = member.events().recently(EventKind.CATCH_UP_STARTED, now, ProcessFacts.RECENT);
         return new Hypothesis(
@@ -54,12 +49,12 @@ final class RestartDiagnosis implements Diagnosis {
                 List.of(begun),
                 List.of(Fact.of(
                         Truth.seen(member.log().followed() || catchingUp, catchingUp),
-                        () -> member.name() + " said at " + time(member.events().last(EventKind.CATCH_UP_STARTED))
-                                + " that it catches up",
-                        () -> "the log of " + member.name() + " does not say that it catches up",
-                        () -> "whether " + member.name() + " catches up (its log is not read)")),
+                        () -> member.name() + " logged at "
+                                + time(member.events().last(EventKind.CATCH_UP_STARTED)) + " that it is catching up",
+                        () -> "the log of " + member.name() + " shows no catch-up",
+                        () -> "whether " + member.name() + " is catching up (its log is not read)")),
                 isBetweenStarts(file, member) ? List.of() : List.of(ProcessFacts.refusing(member)),
-                () -> Steps.readLog(member.member(), Steps.HOW_IT_ENDED),
+                () -> Step.of(Cause.MEMBER_RESTARTED, member),
                 new Hypothesis.Reach(
                         member.lastSeenBeforeAStart(now.minus(ProcessFacts.RECENT)),
                         start,
@@ -101,21 +96,5 @@ final class RestartDiagnosis implements Diagnosis {
             }
         }
         return false;
-    }
-
-    private static Hypothesis crashLoop(MemberCase member, Instant now) {
-        long starts = member.starts().after(now.minus(CRASH_WINDOW));
-        Fact often = new Fact(Truth.of(starts >= 2), () -> member.name() + " started " + starts + " times in 10 min");
-        Fact broken = Fact.of(
-                member.gone() || member.events().recently(EventKind.PANIC, now, CRASH_WINDOW),
-                () -> member.name() + " is down again, or says that it panicked",
-                () -> member.name() + " is up at the moment");
-        return new Hypothesis(
-                Cause.AGGREGATOR_CRASH_LOOP,
-                member.name(),
-                List.of(often),
-                List.of(broken),
-                List.of(),
-                () -> Remedies.aggregatorCrashes(member.member()));
     }
 }

@@ -46,15 +46,20 @@ final class SightDiagnosis implements Diagnosis {
             Instant asked = member.look().askedAt();
             if (asked != null && asked.isBefore(oldest)) {
                 neglected.add(new Fact(
-                        Truth.TRUE,
-                        () -> "we have not got to look at " + member.name() + " since " + Fact.time(asked)));
+                        Truth.TRUE, () -> "the agent has not scraped " + member.name() + " since " + Fact.time(asked)));
             }
         }
         return neglected;
     }
 
     private static Hypothesis overloaded(List<Fact> neglected) {
-        return new Hypothesis(Cause.WATCHER_CUT_OFF, null, neglected, neglected, List.of(), Remedies::ownProcessorTime);
+        return new Hypothesis(
+                Cause.WATCHER_CUT_OFF,
+                null,
+                neglected,
+                neglected,
+                List.of(),
+                () -> Step.of("watcher-cut-off.overloaded"));
     }
 
     /** Files of ours are missing: the members were not asked. */
@@ -63,7 +68,7 @@ final class SightDiagnosis implements Diagnosis {
         List<Fact> required = unasked.stream()
                 .map(member -> new Fact(
                         Truth.TRUE,
-                        () -> "we could not ask " + member.name() + ": "
+                        () -> "the agent could not scrape " + member.name() + ": "
                                 + member.look().failureText()))
                 .toList();
         return new Hypothesis(
@@ -72,8 +77,8 @@ final class SightDiagnosis implements Diagnosis {
                 required,
                 required,
                 List.of(),
-                () -> "on this host: make readable to the agent what " + first.name() + " is to be asked with ("
-                        + first.look().failureText() + "); nothing is known of the members meanwhile");
+                () -> Step.of("watcher-cut-off.credentials", first)
+                        .with("error", String.valueOf(first.look().failureText())));
     }
 
     private static Hypothesis cutOff(CaseFile file, Instant now) {
@@ -96,10 +101,10 @@ final class SightDiagnosis implements Diagnosis {
         Fact blindness = Fact.of(
                 blind || paused,
                 () -> blind
-                        ? "we cannot see " + unseen.size() + " of "
+                        ? "the agent cannot reach " + unseen.size() + " of "
                                 + file.members().size() + " members"
-                        : "we ourselves stood still",
-                () -> "we see enough members");
+                        : "the agent was paused",
+                () -> "the agent reaches enough members");
         int answering = 0;
         int whole = 0;
         for (MemberCase member : file.committee()) {
@@ -115,30 +120,31 @@ final class SightDiagnosis implements Diagnosis {
                 && voters.stream().allMatch(member -> member.outage().wasLost());
         Fact together = Fact.of(
                 Truth.seen(answering > 0 && (whole < answering || wakes || !tooEarly), whole == answering && !wakes),
-                () -> "the members that answer have their bonds, also to those that we cannot see",
+                () -> "the reachable members still have " + file.term("links") + " to the unreachable ones",
                 () -> wakes
-                        ? "the members that answer had lost those that we cannot see, too"
-                        : "members that answer have lost bonds, too",
+                        ? "the reachable members also lost the unreachable ones"
+                        : "reachable members have also lost " + file.term("links"),
                 () -> nobodyTells
-                        ? "what the members see of one another (none answers)"
-                        : "whether the members that answer will keep their bonds to those that we cannot see");
+                        ? "whether the members reach each other (none responds)"
+                        : "whether the reachable members will keep their " + file.term("links")
+                                + " to the unreachable ones");
         Fact gone = Fact.of(
                 answering == 0 && file.members().stream().anyMatch(MemberCase::gone),
-                () -> "a port refuses, so its host answers",
-                () -> "no port refuses, or members show bonds to those that we cannot see");
+                () -> "a port refuses connections, so its host is reachable",
+                () -> "no port refuses connections, or some members are reachable");
         Fact atOnce = Fact.of(
                 unseen.size() > 1 && withinMoments(unseen),
-                () -> "they all stopped answering within " + AT_ONCE.toSeconds() + " s",
+                () -> "they all stopped responding within " + AT_ONCE.toSeconds() + " s",
                 () -> unseen.size() > 1
-                        ? "they did not stop answering at the same time"
-                        : "no other member stopped answering with it");
+                        ? "they did not stop responding at the same time"
+                        : "no other member stopped responding at the same time");
         return new Hypothesis(
                 Cause.WATCHER_CUT_OFF,
                 null,
                 List.of(blindness, together),
                 List.of(atOnce),
                 List.of(gone),
-                Remedies::ownNetwork);
+                () -> Step.of(Cause.WATCHER_CUT_OFF));
     }
 
     /** Who failed in another way before did not stop answering just then. */

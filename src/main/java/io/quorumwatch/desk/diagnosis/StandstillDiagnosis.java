@@ -36,28 +36,28 @@ final class StandstillDiagnosis implements Diagnosis {
         Fact still = Fact.of(
                 Truth.seen(member.looked(), member.look().isSilent() || hung || stuck != null),
                 () -> stuck != null
-                        ? name + " answers while its log has stood still since " + time(stuck)
-                                + " and a peer's, to which it is linked, goes on"
+                        ? name + " responds, but its " + file.term("index") + " has not advanced since " + time(stuck)
+                                + " while a connected peer's has"
                         : hung
-                                ? name + " answers while no counter of its group moves"
+                                ? name + " responds, but its activity counters do not change"
                                 : name
                                         + (member.look().reachesNobody()
-                                                ? " cannot be reached since "
-                                                : " has not answered since ")
+                                                ? " has been unreachable since "
+                                                : " has not responded since ")
                                         + time(member.outage().failsSoSince()),
-                () -> name + " answers and works",
-                () -> name + " has not been looked at yet");
+                () -> name + " responds and makes progress",
+                () -> name + " has not been scraped yet");
         List<Fact> required = new ArrayList<>(List.of(still));
         if (!hung && Starting.concerns(member)) {
             required.add(Starting.isOver(file, member, now));
         }
         if (!hung && file.nobodyAnswers() && file.members().size() > 1) {
-            required.add(
-                    new Fact(Truth.UNKNOWN, () -> "whether it is " + name + " or we ourselves: nobody answers us"));
+            required.add(new Fact(
+                    Truth.UNKNOWN, () -> "whether the fault is with " + name + " or the agent: no member responds"));
         }
         boolean tooEarly = !hung && Bonds.keptSoFar(file, member, now);
         if (tooEarly) {
-            required.add(Bonds.peersWillTell(member));
+            required.add(Bonds.peersWillTell(file, member));
         }
         return new Hypothesis(
                 Cause.MEMBER_FROZEN,
@@ -72,21 +72,20 @@ final class StandstillDiagnosis implements Diagnosis {
                 () -> wake(member, tooEarly));
     }
 
-    private static String wake(MemberCase member, boolean tooEarly) {
+    private static Step wake(MemberCase member, boolean tooEarly) {
         if (member.look().reachesNobody()) {
-            return Steps.lookAtHost(member.member());
+            return Step.of("member-frozen.unreachable", member);
         }
-        return tooEarly
-                ? Steps.lookAtState(member.member()) + "; do not restart it while its peers show their bonds to it"
-                : Remedies.standstill(member.member());
+        return Step.of(tooEarly ? "member-frozen.unconfirmed" : Cause.MEMBER_FROZEN, member);
     }
 
     /** Whoever stands still, or hardly gets to run, answers nobody. */
     private static Fact answersItsPeers(CaseFile file, MemberCase member, Instant now) {
         return Fact.of(
                 member.look().isSilent() && Bonds.keptTo(file, member, now),
-                () -> "its peers have kept their bonds to " + member.name() + ", so it answers them",
-                () -> "its peers have not kept their bonds to " + member.name() + " for long");
+                () -> "its peers have kept their " + file.term("links") + " to " + member.name()
+                        + ", so it responds to them",
+                () -> "its peers have not kept their " + file.term("links") + " to " + member.name() + " for long");
     }
 
     /** A process that stands still writes nothing; what it had written before may be read a little later. */
@@ -95,17 +94,17 @@ final class StandstillDiagnosis implements Diagnosis {
         boolean wrote = member.worksSilently();
         return Fact.of(
                 Truth.seen(member.log().followed() || wrote, wrote),
-                () -> member.name() + " still wrote its log at " + time(line),
-                () -> member.name() + " has written nothing since it stopped answering",
-                () -> "whether " + member.name() + " still writes its log (it is not read)");
+                () -> member.name() + " was still logging at " + time(line),
+                () -> member.name() + " has logged nothing since it stopped responding",
+                () -> "whether " + member.name() + " is still logging (its log is not read)");
     }
 
     private static Fact burstsFact(MemberCase member, Instant now) {
         long breaks = member.breaks().after(inThisLife(member, now));
         return Fact.of(
                 breaks >= BURSTS,
-                () -> member.name() + " stopped answering " + breaks + " times in 5 min and came back in between",
-                () -> member.name() + " stopped answering " + breaks + " times in 5 min");
+                () -> member.name() + " stopped responding " + breaks + " times in 5 min and recovered in between",
+                () -> member.name() + " stopped responding " + breaks + " times in 5 min");
     }
 
     /** Since when it has had the chance to answer in bursts: how its process before ended is another matter. */
@@ -143,10 +142,9 @@ final class StandstillDiagnosis implements Diagnosis {
                 List.of(Fact.of(
                         Truth.seen(file.anyLogFollowed() || missed, missed),
                         () -> "peers missed heartbeats of " + member.name(),
-                        () -> "no log says that peers missed heartbeats of " + member.name(),
+                        () -> "no log shows missed heartbeats of " + member.name(),
                         () -> "whether peers missed heartbeats of " + member.name() + " (no log is read)")),
                 List.of(ProcessFacts.refusing(member)),
-                () -> (answersItsPeers ? Steps.askOnItsHost(member.member()) + "; " : "")
-                        + Remedies.starvation(member.member()));
+                () -> Step.of(answersItsPeers ? "member-starved.hidden" : Cause.MEMBER_STARVED, member));
     }
 }

@@ -11,13 +11,12 @@ import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** How the committee began: split, or without its relay. */
+/** A cluster whose members did not come together when they started. */
 final class StartDiagnosis implements Diagnosis {
 
     /** A split that is so long ago no longer explains what is wrong now. */
@@ -26,13 +25,17 @@ final class StartDiagnosis implements Diagnosis {
     /** As long as the step says to wait. */
     private static final Duration MENDS_WITHIN = Duration.ofMinutes(1);
 
+    /** What a cluster that started split still shows under one leader. */
+    private static final List<Condition> UNSETTLED = List.of(
+            Condition.ROUND_STALL,
+            Condition.COMMIT_FROZEN,
+            Condition.HISTORY_REWRITTEN,
+            Condition.PARTITION,
+            Condition.BOND_MISSING);
+
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
-        List<Hypothesis> hypotheses = new ArrayList<>(List.of(splitAtStart(file, now)));
-        if (file.findsPeersByGossip()) {
-            hypotheses.add(relay(file, now));
-        }
-        return hypotheses;
+        return List.of(splitAtStart(file, now));
     }
 
     private static Hypothesis splitAtStart(CaseFile file, Instant now) {
@@ -48,32 +51,31 @@ final class StartDiagnosis implements Diagnosis {
         Fact started = Fact.of(
                 truth,
                 () -> matters
-                        ? "several members led before the committee had settled, last at " + time(split)
-                        : "the members have not come together since they began",
-                () -> "the committee settled under one leader after its start",
-                () -> "how the committee started (the watch began later)");
-        List<String> unsettled = Symptoms.UNSETTLED.stream()
-                .filter(file::stands)
-                .map(Condition::key)
-                .toList();
+                        ? "several members claimed to be " + file.term("leader") + " during startup, last at "
+                                + time(split)
+                        : "the members have not all connected since they started",
+                () -> "the " + file.term("cluster") + " settled on one " + file.term("leader") + " after startup",
+                () -> "how the " + file.term("cluster") + " started (monitoring began later)");
+        List<String> unsettled =
+                UNSETTLED.stream().filter(file::stands).map(Condition::key).toList();
         Instant rival = file.last(EventKind.RIVAL_LEADER);
         Fact wrong = Fact.of(
                 leaders.size() > 1 || (truth == Truth.TRUE && !unsettled.isEmpty()),
                 () -> leaders.size() > 1
-                        ? "several members lead: " + Fact.list(leaders)
+                        ? "several members claim to be " + file.term("leader") + ": " + Fact.list(leaders)
                         : "since then: " + Fact.list(unsettled),
-                () -> "one member leads and rounds go on");
+                () -> "there is one " + file.term("leader") + " and the " + file.term("cluster") + " makes progress");
         Instant worked = file.beginning().workedAt();
         Fact works = Fact.of(
                 worked != null && split == null,
-                () -> "one member leads, and a majority has committed entries under it by " + time(worked),
+                () -> "a majority had committed entries under one " + file.term("leader") + " by " + time(worked),
                 () -> worked == null
                         ? "a majority has committed nothing under one leader since"
                         : "a majority has committed entries under one leader by " + time(worked));
         Fact met = Fact.of(
                 Truth.seen(file.anyLogFollowed(), rival != null),
                 () -> "rival leaders met at " + time(rival),
-                () -> "no log tells of rival leaders",
+                () -> "no log shows rival leaders",
                 () -> "whether rival leaders have met (no log is read)");
         return new Hypothesis(
                 Cause.SPLIT_AT_START,
@@ -83,13 +85,14 @@ final class StartDiagnosis implements Diagnosis {
                         met,
                         Fact.of(
                                 leaders.size() > 1 && file.beginning().severalLeadSince() != null,
-                                () -> "they have led side by side since "
+                                () -> "there have been several leaders since "
                                         + time(file.beginning().severalLeadSince()),
-                                () -> "they do not lead side by side any more")),
+                                () -> "there is at most one " + file.term("leader") + " now")),
                 List.of(works),
-                () -> leaders.size() > 1 ? Remedies.rivals(weaker(file)) : Remedies.apart(isStuck(file, split, now)),
-                new Hypothesis.Reach(
-                        file.beginning().firstThereAt(), null, worked, leaders.size() <= 1 && !anyFires(file)));
+                () -> leaders.size() > 1
+                        ? Step.of("split-at-start.rivals").with("leader", weaker(file))
+                        : Step.of(isStuck(file, split, now) ? "split-at-start.stuck" : Cause.SPLIT_AT_START),
+                new Hypothesis.Reach(file.beginning().firstThereAt(), null, worked, leaders.size() <= 1));
     }
 
     /** Whether it has had its time to mend under one leader, and still does no work. */
@@ -106,7 +109,7 @@ final class StartDiagnosis implements Diagnosis {
                 .toList();
         MemberCase lonelier = least(leaders, member -> member.signal(Signal.BONDS));
         if (lonelier != null) {
-            return lonelier.name() + ", the leader with fewer bonds";
+            return lonelier.name() + ", the " + file.term("leader") + " with fewer " + file.term("links");
         }
         // Who has committed nothing since it began has no such figure.
         MemberCase behind = least(leaders, member -> {
@@ -135,46 +138,5 @@ final class StartDiagnosis implements Diagnosis {
                         && file.beginning().splitAt() == null
                         && !file.stands(Condition.BOND_MISSING)
                         && !file.stands(Condition.PARTITION));
-    }
-
-    /** Whether anything that a committee shows that began apart has fired since it began. */
-    private static boolean anyFires(CaseFile file) {
-        Instant there = file.beginning().firstThereAt();
-        return Symptoms.UNSETTLED.stream()
-                .flatMap(condition -> file.verdicts().of(condition).stream())
-                .anyMatch(verdict ->
-                        verdict.firing() && (there == null || !verdict.since().isBefore(there)));
-    }
-
-    private static Hypothesis relay(CaseFile file, Instant now) {
-        List<String> outside = file.committee().stream()
-                .filter(member -> member.outsideFor(ProcessFacts.JOINS_WITHIN, now))
-                .map(MemberCase::name)
-                .toList();
-        Instant bootstrap = file.last(EventKind.BOOTSTRAP_FAILED);
-        boolean most = outside.size() >= file.plan().terms().majority();
-        Fact empty = Fact.of(
-                most ? Truth.TRUE : outside.isEmpty() ? Truth.FALSE : Truth.UNKNOWN,
-                () -> Fact.list(outside) + " answer without their group and do not join",
-                () -> "members have joined their group",
-                () -> "why only " + Fact.list(outside) + " has not joined");
-        boolean elsewhere =
-                file.committee().stream().anyMatch(member -> outside.contains(member.name()) && member.group() != null);
-        Fact inNone = Fact.of(
-                !elsewhere,
-                () -> "their pages show no other group either",
-                () -> "their pages show another group than the one that is looked for");
-        Fact said = Fact.of(
-                Truth.seen(file.anyLogFollowed(), bootstrap != null),
-                () -> "the routing table could not be bootstrapped at " + time(bootstrap),
-                () -> "no log says that bootstrapping failed",
-                () -> "whether bootstrapping failed (no log is read)");
-        return new Hypothesis(
-                Cause.RELAY_UNREACHABLE,
-                null,
-                most ? List.of(empty, inNone) : List.of(empty, inNone, said),
-                List.of(said),
-                List.of(),
-                Remedies::relay);
     }
 }

@@ -38,14 +38,14 @@ final class Starting {
                 && majorityUp != null
                 && (Duration.between(Instants.later(majorityUp, takes), now).compareTo(TAKES) >= 0
                         || (refused == null && othersMayHaveRunBefore(file)));
-        String yet = member.name() + " has not answered since "
-                + (refused == null ? "the watch began" : "its port last refused at " + time(refused));
+        String yet = member.name() + " has not responded since "
+                + (refused == null ? "monitoring began" : "its port last refused connections at " + time(refused));
         return new Fact(
                 had ? Truth.UNKNOWN : Truth.FALSE,
                 () -> had
-                        ? "whether " + member.name() + " still starts: " + yet
-                        : yet + ", so it may still start"
-                                + (majorityUp == null ? ", or wait for a majority: too few are up" : ""));
+                        ? "whether " + member.name() + " is still starting: " + yet
+                        : yet + ", so it may still be starting"
+                                + (majorityUp == null ? " or waiting for a quorum: too few members are up" : ""));
     }
 
     /**

@@ -1,11 +1,9 @@
 /**
- * The runbook: from evidence to ranked causes, each with what speaks for and against it and the next step.
+ * From evidence to ranked causes, each with the facts for and against it and a next step. Pure.
  *
- * <p>There is one class for each family of causes, a {@link io.quorumwatch.desk.diagnosis.Diagnosis}: it looks at the case file and puts up
- * {@link io.quorumwatch.desk.diagnosis.Hypothesis hypotheses}, with the facts that must be true, those that speak for it, and those that
- * rule it out. {@link io.quorumwatch.desk.diagnosis.Cause} says which conditions each cause explains: that is the cause graph.
- * {@link io.quorumwatch.desk.diagnosis.Runbook} ranks what is left, and {@link io.quorumwatch.desk.diagnosis.CauseFinder} keeps what was
- * found while an incident goes on. Pure.
+ * <p>Each {@link io.quorumwatch.desk.diagnosis.Diagnosis} derives hypotheses from the evidence. The profile's
+ * {@link io.quorumwatch.catalogue.runbook.Runbook} says which conditions a cause explains and what to do about it.
+ * {@link io.quorumwatch.desk.diagnosis.CauseFinder} ranks the causes and keeps the root cause through the recovery.
  */
 @NullMarked
 package io.quorumwatch.desk.diagnosis;

@@ -30,10 +30,12 @@ public final class Bonds {
     /** Its peers dropped it, by their logs or by their pages. */
     public static Fact lostTo(CaseFile file, MemberCase member) {
         Instant silent = saidLostAt(member);
-        Supplier<String> unknown = () -> "whether peers have lost their bonds to " + member.name();
+        Supplier<String> unknown = () -> "whether peers have lost their " + file.term("links") + " to " + member.name();
         if (silent != null) {
             return new Fact(
-                    Truth.TRUE, () -> "its peers gave up their bonds to " + member.name() + " at " + time(silent));
+                    Truth.TRUE,
+                    () -> "its peers dropped their " + file.term("links") + " to " + member.name() + " at "
+                            + time(silent));
         }
         if (!member.inCommittee() || !member.everStarted()) {
             // Who never was there cannot have been lost.
@@ -42,9 +44,10 @@ public final class Bonds {
         Count count = Count.of(file, member);
         return Fact.of(
                 count.allLost() ? Truth.TRUE : count.kept > 0 ? Truth.FALSE : Truth.UNKNOWN,
-                () -> "all " + count.answering + " peers of " + member.name() + " that answer lack their bond to it",
-                () -> count.kept + " of " + count.answering + " peers of " + member.name()
-                        + " have kept their bond to it",
+                () -> "all " + count.answering + " peers of " + member.name() + " that respond have lost their "
+                        + file.term("link") + " to it",
+                () -> count.kept + " of " + count.answering + " peers of " + member.name() + " have kept their "
+                        + file.term("link") + " to it",
                 unknown);
     }
 
@@ -108,10 +111,11 @@ public final class Bonds {
     }
 
     /** What that leaves open. */
-    public static Fact peersWillTell(MemberCase member) {
+    public static Fact peersWillTell(CaseFile file, MemberCase member) {
         return new Fact(
                 Truth.UNKNOWN,
-                () -> "whether peers of " + member.name() + " give up their bonds to it: they still show them so far");
+                () -> "whether peers of " + member.name() + " will drop their " + file.term("links")
+                        + " to it: the peer timeout has not passed yet");
     }
 
     private static boolean areAllKept(CaseFile file, MemberCase member) {

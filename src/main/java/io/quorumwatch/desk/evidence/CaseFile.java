@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
 import java.time.Duration;
@@ -172,20 +173,19 @@ public final class CaseFile {
         return shape;
     }
 
-    /** Whether tickets are looked at, by whatever: where they are not, the system has none. */
-    public boolean judgesTickets() {
-        return plan.timing(Condition.ATTESTATION_REFUSED) != null
-                || plan.timing(Condition.ATTESTATION_EXPIRING) != null;
+    /** The causes and remedies of the cluster's profile. */
+    public Runbook runbook() {
+        return Runbook.of(plan.catalogue());
     }
 
-    /** Whether members find one another in a universe, and not by their settings alone. */
-    public boolean findsPeersByGossip() {
-        return plan.timing(Condition.DISCOVERY_SLOW) != null || plan.universe() != null;
+    /** The system's own noun for a generic term, such as {@code link}. */
+    public String term(String term) {
+        return plan.catalogue().term(term);
     }
 
     /** Whether the cluster keeps a list of its members, from which one can be removed. */
     public boolean listsItsMembers() {
-        return plan.cluster().profile().equals("etcd");
+        return plan.catalogue().has("membership-list");
     }
 
     public Collection<MemberCase> members() {
@@ -193,7 +193,7 @@ public final class CaseFile {
     }
 
     @Nullable
-    public MemberCase member(String name) {
+    public MemberCase member(@Nullable String name) {
         return members.get(name);
     }
 

@@ -6,6 +6,7 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class LastEvents {
 
     private final Map<EventKind, Instant> times = new EnumMap<>(EventKind.class);
+
+    private final Map<String, LogEvent> byName = new HashMap<>();
 
     /** Lines in which a member speaks of another, when they name one. */
     static boolean aboutPeer(EventKind kind) {
@@ -24,10 +27,16 @@ public final class LastEvents {
     }
 
     public void note(LogEvent event) {
+        byName.merge(event.name(), event, (previous, next) -> next.at().isBefore(previous.at()) ? previous : next);
         Instant known = times.get(event.kind());
         if (known == null || event.at().isAfter(known)) {
             times.put(event.kind(), event.at());
         }
+    }
+
+    /** The latest built-in or profile-defined event with this name, or null. */
+    public @Nullable LogEvent lastEvent(String name) {
+        return byName.get(name);
     }
 
     /** When an event of this kind was last written; null when never. */

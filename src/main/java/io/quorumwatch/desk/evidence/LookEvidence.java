@@ -18,20 +18,7 @@ final class LookEvidence {
             Signal.ATTESTATION_EXPIRY,
             Signal.CLIENTS_REGISTERED);
 
-    /** These show how a committee began, and are asked for that only: they move with every look later on. */
-    private static final Set<Signal> BEGINNING = EnumSet.of(Signal.COMMIT_INDEX, Signal.ROUNDS_FINALIZED);
-
     private LookEvidence() {}
-
-    /** Whether the signal shows how a committee began. */
-    static boolean showsBeginning(Signal signal) {
-        return BEGINNING.contains(signal);
-    }
-
-    /** Whether the signal is evidence. */
-    static boolean has(Signal signal) {
-        return SIGNALS.contains(signal);
-    }
 
     /** Whether the later look is the same evidence as the one before it. */
     static boolean isSame(MemberReading before, MemberReading later) {

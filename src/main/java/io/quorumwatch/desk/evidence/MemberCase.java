@@ -256,11 +256,8 @@ public final class MemberCase {
         return page != null && answers() && page.hasDoneLittle();
     }
 
-    /** What its page says at present; asked of evidence only, and of what shows how a committee began. */
+    /** The value in the latest scrape; NaN if that failed. */
     public double signal(Signal signal) {
-        if (!LookEvidence.has(signal) && !LookEvidence.showsBeginning(signal)) {
-            throw new IllegalArgumentException(signal + " is no evidence");
-        }
         return page == null || !answers() ? Double.NaN : page.signals().get(signal);
     }
 

@@ -87,8 +87,8 @@ public final class StandingVerdicts {
     }
 
     /** Nobody judges any other conditions; what was said of them, perhaps to an agent before this one, is forgotten. */
-    public void keepOnly(Set<Condition> judged) {
-        last.removeIf(word -> !judged.contains(Condition.ofKey(word.verdict().condition())));
+    public void keepOnly(Set<String> judged) {
+        last.removeIf(word -> !judged.contains(word.verdict().condition()));
         onlyThoseLeft();
     }
 

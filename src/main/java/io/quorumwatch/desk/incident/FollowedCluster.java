@@ -7,6 +7,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.journal.ClusterMemory;
 import io.vertx.core.Future;
@@ -80,8 +81,7 @@ final class FollowedCluster {
         }
         enabledFor = plan;
         sharesUniverse = shared;
-        Set<Condition> enabled = new HashSet<>();
-        plan.conditions().values().forEach(enabled::addAll);
+        Set<ConditionSpec> enabled = new HashSet<>(plan.enabled());
         if (shared) {
             enabled.add(Condition.UNIVERSE_INCIDENT);
         }

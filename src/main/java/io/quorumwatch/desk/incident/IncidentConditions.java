@@ -9,7 +9,8 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.evidence.Truth;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,7 +70,7 @@ final class IncidentConditions {
      *
      * @param planned which of them are part of declared work; where that is unknown, it is as it was
      */
-    void note(List<Verdict> firing, Function<Verdict, Truth> planned) {
+    void note(WatchPlan plan, List<Verdict> firing, Function<Verdict, Truth> planned) {
         Map<Topic, IncidentCondition> present = new HashMap<>();
         for (Verdict verdict : firing) {
             IncidentCondition known = byTopic.get(verdict.topic());
@@ -88,7 +89,7 @@ final class IncidentConditions {
                             part == Truth.TRUE || stillPart ? HeldBackBy.PLANNED_WORK : null));
         }
         if (present.values().stream().anyMatch(IncidentConditions::speaksForAll)) {
-            present.replaceAll((topic, each) -> isSpokenFor(each) ? heldBackByUniverse(each) : each);
+            present.replaceAll((topic, each) -> isSpokenFor(plan, each) ? heldBackByUniverse(each) : each);
         }
         calm();
         byTopic.putAll(present);
@@ -107,10 +108,6 @@ final class IncidentConditions {
     /** The incident is over. */
     void forget() {
         byTopic.clear();
-    }
-
-    Collection<IncidentCondition> all() {
-        return byTopic.values();
     }
 
     /** The loudest first, then the oldest. */
@@ -138,8 +135,8 @@ final class IncidentConditions {
     }
 
     /** Whether one page for the universe says it all: not of what is worse than that, and not when others have to be told. */
-    private static boolean isSpokenFor(IncidentCondition each) {
-        Condition condition = Condition.ofKey(each.condition());
+    private static boolean isSpokenFor(WatchPlan plan, IncidentCondition each) {
+        ConditionSpec condition = plan.condition(each.condition());
         return each.severity() == Severity.PAGE
                 && each.unplanned()
                 && condition != null

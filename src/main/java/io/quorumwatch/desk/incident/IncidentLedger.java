@@ -2,6 +2,7 @@ package io.quorumwatch.desk.incident;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RankedCause;
@@ -9,12 +10,12 @@ import io.quorumwatch.bus.RoundFigures;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.blindspot.BlindSpot;
 import io.quorumwatch.desk.blindspot.BlindSpots;
-import io.quorumwatch.desk.diagnosis.Cause;
 import io.quorumwatch.desk.diagnosis.CauseFinder;
 import io.quorumwatch.desk.diagnosis.PlannedWork;
 import io.quorumwatch.desk.evidence.CaseFile;
@@ -29,6 +30,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,7 @@ public final class IncidentLedger {
 
     private final CaseFile file;
     private final IncidentConditions conditions = new IncidentConditions();
-    private final CauseFinder finder;
+    private CauseFinder finder;
     private @Nullable Incident open;
     private boolean moved;
     private boolean urgent;
@@ -67,7 +69,7 @@ public final class IncidentLedger {
         if (before != null) {
             open = before;
             conditions.resume(before.conditions());
-            finder.resume(before.causes(), now);
+            finder.resume(before, now);
         }
     }
 
@@ -91,8 +93,8 @@ public final class IncidentLedger {
     }
 
     /** Exactly these conditions are judged from now on; no other one keeps an incident open. */
-    public void judges(Set<Condition> judged) {
-        file.verdicts().keepOnly(judged);
+    public void judges(Set<? extends ConditionSpec> judged) {
+        file.verdicts().keepOnly(judged.stream().map(ConditionSpec::key).collect(Collectors.toSet()));
         moved = true;
     }
 
@@ -165,10 +167,11 @@ public final class IncidentLedger {
                 .toList();
         Incident before = open;
         if (firing.isEmpty() && (before == null || !goesOn(before, now))) {
-            return before == null ? null : resolve(before, now);
+            return before == null ? null : resolve(before, finder.conclude(now), now);
         }
-        conditions.note(firing, PlannedWork.at(file, now)::includes);
-        List<RankedCause> found = finder.causes(firing, before, conditions.all(), now);
+        conditions.note(file.plan(), firing, PlannedWork.at(file, now)::includes);
+        List<RankedCause> found =
+                finder.causes(firing.stream().map(conditions::asItFired).toList(), now);
         // Mostly nothing new was found, and then nothing new need be remembered.
         List<RankedCause> causes = before != null && before.causes().equals(found) ? before.causes() : found;
         Instant openedAt = before == null ? now : before.openedAt();
@@ -183,17 +186,20 @@ public final class IncidentLedger {
                 severity,
                 conditions.sorted(),
                 causes);
-        boolean changed = before != null && news(before, reviewed);
+        boolean changed = before != null && (news(before, reviewed) || finder.adviceChanged());
         open = changed ? reviewed.in(IncidentState.CHANGED) : reviewed;
         return before == null || changed ? open : null;
     }
 
     /** Whether its cause shows in another way already, which will fire when its hold is over: that is no second incident. */
     private boolean goesOn(Incident before, Instant now) {
-        Cause first = Cause.of(before.firstCause().cause());
+
         return file.verdicts().pending().stream()
                         .anyMatch(verdict -> warns(verdict)
-                                && first.explains(Condition.ofKey(verdict.condition()))
+                                && before.causes().stream()
+                                        .anyMatch(cause -> (cause.equals(before.firstCause())
+                                                        || cause.likelihood() == Likelihood.VERY_LIKELY)
+                                                && finder.explains(cause, verdict.condition()))
                                 && file.plan().firesBy(verdict, now.plus(Timing.SOON)))
                 || awaitsRound(before, now);
     }
@@ -202,8 +208,8 @@ public final class IncidentLedger {
     private boolean awaitsRound(Incident before, Instant now) {
         Verdict stall = file.verdicts().of(Condition.ROUND_STALL, null);
         RoundFigures rounds = stall == null ? null : RoundFigures.of(stall.evidence());
-        boolean mayStall = before.causes().stream()
-                .anyMatch(cause -> Cause.of(cause.cause()).explains(Condition.ROUND_STALL));
+        boolean mayStall =
+                before.causes().stream().anyMatch(cause -> finder.explains(cause, Condition.ROUND_STALL.key()));
         if (rounds == null || !mayStall) {
             return false;
         }
@@ -228,10 +234,10 @@ public final class IncidentLedger {
      */
     public @Nullable Incident close(Instant now) {
         Incident before = open;
-        return before == null ? null : resolve(before, now);
+        return before == null ? null : resolve(before, before.causes(), now);
     }
 
-    private Incident resolve(Incident before, Instant now) {
+    private Incident resolve(Incident before, List<RankedCause> causes, Instant now) {
         conditions.calm();
         Incident resolved = new Incident(
                 before.watched(),
@@ -242,10 +248,10 @@ public final class IncidentLedger {
                 now,
                 conditions.worst(before.severity()),
                 conditions.sorted(),
-                before.causes());
+                causes);
         open = null;
         conditions.forget();
-        finder.forget();
+        finder = new CauseFinder(file);
         return resolved;
     }
 
@@ -257,7 +263,8 @@ public final class IncidentLedger {
 
     private static List<String> ranking(Incident incident) {
         return incident.causes().stream()
-                .map(cause -> cause.cause() + " " + cause.likelihood() + " " + cause.subjects())
+                .map(cause ->
+                        cause.cause() + " " + cause.likelihood() + " " + cause.subjects() + " " + cause.recovered())
                 .toList();
     }
 

@@ -23,7 +23,9 @@ class AftermathTest {
         committee.firesFor("m1", "member-down");
         assertThat(first().cause()).isEqualTo("member-frozen");
         committee.answers("m1").bonds(4, "m2", "m3", "m4", "m5").passes(2);
-        assertThat(first().next()).startsWith("nothing at once").endsWith("should calm down");
+        assertThat(first().next())
+                .startsWith("This fault ended at")
+                .endsWith("Wait for the remaining conditions to clear.");
     }
 
     @Test
@@ -33,9 +35,9 @@ class AftermathTest {
 
         assertThat(first().cause()).isEqualTo("member-frozen");
         assertThat(first().next())
-                .doesNotContain("nothing at once")
-                .contains("since then this has begun: history-rewritten")
-                .contains("read the runbook");
+                .doesNotContain("Wait for the remaining conditions")
+                .contains("Still firing: history-rewritten")
+                .contains("in the runbook");
     }
 
     @Test
@@ -47,17 +49,19 @@ class AftermathTest {
 
         committee.answers("m1").bonds(4, "m2", "m3", "m4", "m5").passes(2);
 
-        assertThat(first().next()).startsWith("nothing at once");
+        assertThat(first().next()).contains("Wait for the remaining conditions");
     }
 
     @Test
     void whatDoesNotCalmDownInTimeIsLookedAt() {
         wakesAfterItStoodStill();
         committee.passes(60);
-        assertThat(first().next()).contains("nothing at once");
+        assertThat(first().next()).contains("Wait for the remaining conditions");
         committee.passes(15);
 
-        assertThat(first().next()).doesNotContain("nothing at once").contains("this fires all the same: member-down");
+        assertThat(first().next())
+                .doesNotContain("Wait for the remaining conditions")
+                .contains("Still firing: member-down");
     }
 
     @Test
@@ -68,7 +72,9 @@ class AftermathTest {
         committee.bonds(2, "m1", "m2").bonds(2, "m3", "m4", "m5").passes(5);
 
         assertThat(first().cause()).isEqualTo("network-partition");
-        assertThat(first().next()).doesNotContain("nothing at once").contains("m1->m2");
+        assertThat(first().next())
+                .doesNotContain("Wait for the remaining conditions")
+                .contains("m1->m2");
     }
 
     @Test

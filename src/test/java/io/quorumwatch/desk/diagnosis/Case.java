@@ -14,11 +14,13 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.incident.IncidentLedger;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
@@ -45,6 +47,8 @@ public final class Case {
 
     public static final Instant START = Instant.parse("2026-05-01T12:00:00Z");
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+
+    private static final Profiles PROFILES = Profiles.load();
 
     public IncidentLedger ledger;
     private final WatchPlan plan;
@@ -95,10 +99,20 @@ public final class Case {
         if (backwards) {
             Collections.reverse(configs);
         }
+        ClusterConfig cluster = TestClusters.of("acme", profile, parameters, Duration.ofSeconds(1), configs);
         plan = WatchPlan.of(
-                TestClusters.of("acme", profile, parameters, Duration.ofSeconds(1), configs),
+                new ClusterConfig(
+                        "acme",
+                        profile,
+                        cluster.pollEvery(),
+                        cluster.scrapeTimeout(),
+                        true,
+                        cluster.parameters(),
+                        thresholds,
+                        configs,
+                        null),
                 Set.of("committee"),
-                thresholds);
+                PROFILES.profile(profile).thresholds());
         file = new CaseFile(plan);
         ledger = new IncidentLedger(plan);
         calms("partition", null);
@@ -133,7 +147,12 @@ public final class Case {
         return without("etcd", size, "discovery-slow", "universe-incident");
     }
 
-    private static Case without(String profile, int size, String... conditions) {
+    /** A cluster of this profile that has been healthy for 30 seconds. */
+    public static Case of(String profile, int size) {
+        return without(profile, size).passes(30);
+    }
+
+    public static Case without(String profile, int size, String... conditions) {
         Map<String, ThresholdOverride> off = new HashMap<>();
         for (String condition : conditions) {
             off.put(condition, new ThresholdOverride(false, null, null, null, null));
@@ -489,7 +508,6 @@ public final class Case {
 
     /** What the runbook says now. */
     Ranking ranking() {
-        return new Ranking(Runbook.causes(
-                Runbook.consider(file, now), file, file.verdicts().firing(now)));
+        return new Ranking(new CauseFinder(file).causes(file.verdicts().firing(now), now));
     }
 }

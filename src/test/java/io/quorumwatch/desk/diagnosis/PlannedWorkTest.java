@@ -68,8 +68,8 @@ class PlannedWorkTest {
         assertThat(told(opened)).isEmpty();
         RankedCause first = opened.firstCause();
         assertThat(first.supporting())
-                .contains("work on m2 is declared until 2026-05-01T12:10:30Z: new image")
-                .contains("nothing fires that is no part of it");
+                .contains("maintenance of m2 is scheduled until 2026-05-01T12:10:30Z: new image")
+                .contains("the maintenance window covers all firing conditions");
         assertThat(first.next()).contains("2026-05-01T12:10:30Z");
     }
 
@@ -82,11 +82,11 @@ class PlannedWorkTest {
         Incident late = news();
         assertThat(late.state()).isEqualTo(IncidentState.CHANGED);
         assertThat(told(late)).containsExactly("member-down", "quorum-margin");
-        assertThat(late.firstCause().cause()).isEqualTo(MEMBER_STOPPED.key());
+        assertThat(late.firstCause().cause()).isEqualTo(MEMBER_STOPPED);
         assertThat(late.causes().get(1)).satisfies(cause -> {
-            assertThat(cause.cause()).isEqualTo(PLANNED_WORK.key());
+            assertThat(cause.cause()).isEqualTo(PLANNED_WORK);
             assertThat(cause.likelihood()).isEqualTo(POSSIBLE);
-            assertThat(cause.next()).startsWith("ask whoever works on m2");
+            assertThat(cause.next()).startsWith("Ask the operator who is working on m2");
         });
     }
 
@@ -110,7 +110,7 @@ class PlannedWorkTest {
                 .answers("m2")
                 .hides(Signal.BONDS, "m1", "m2", "m3")
                 .passes(5);
-        assertThat(news().causes()).noneMatch(cause -> cause.cause().equals(PLANNED_WORK.key()));
+        assertThat(news().causes()).noneMatch(cause -> cause.cause().equals(PLANNED_WORK));
     }
 
     @Test

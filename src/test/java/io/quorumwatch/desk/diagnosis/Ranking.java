@@ -18,9 +18,9 @@ final class Ranking {
     }
 
     /** The likeliest cause is this one, so well supported, about exactly these members or links. */
-    Ranking begins(Cause cause, Likelihood likelihood, String... subjects) {
+    Ranking begins(String cause, Likelihood likelihood, String... subjects) {
         RankedCause first = causes.get(0);
-        assertThat(first.cause()).as("%s", causes).isEqualTo(cause.key());
+        assertThat(first.cause()).as("%s", causes).isEqualTo(cause);
         assertThat(first.likelihood()).as("%s", causes).isEqualTo(likelihood);
         assertThat(first.subjects()).as("%s", causes).containsExactly(subjects);
         assertThat(first.next()).as("%s", causes).isNotBlank();
@@ -28,7 +28,7 @@ final class Ranking {
     }
 
     /** This cause is named too, after the first. */
-    Ranking goesOn(Cause cause, Likelihood likelihood, String... subjects) {
+    Ranking goesOn(String cause, Likelihood likelihood, String... subjects) {
         RankedCause found = find(cause);
         assertThat(found.likelihood()).as("%s", causes).isEqualTo(likelihood);
         assertThat(found.subjects()).as("%s", causes).containsExactly(subjects);
@@ -37,14 +37,14 @@ final class Ranking {
     }
 
     /** This cause is named, wherever, and is about these or more. */
-    Ranking goesOnOrBegins(Cause cause, Likelihood likelihood) {
+    Ranking goesOnOrBegins(String cause, Likelihood likelihood) {
         assertThat(find(cause).likelihood()).as("%s", causes).isEqualTo(likelihood);
         return this;
     }
 
-    Ranking doesNotName(Cause... ruledOut) {
-        for (Cause cause : ruledOut) {
-            assertThat(causes).noneMatch(each -> each.cause().equals(cause.key()));
+    Ranking doesNotName(String... ruledOut) {
+        for (String cause : ruledOut) {
+            assertThat(causes).noneMatch(each -> each.cause().equals(cause));
         }
         return this;
     }
@@ -60,18 +60,18 @@ final class Ranking {
     }
 
     /** The fact is listed for the cause. */
-    Ranking knows(Cause cause, String fact) {
+    Ranking knows(String cause, String fact) {
         assertThat(find(cause).supporting()).anyMatch(each -> each.contains(fact));
         return this;
     }
 
-    Ranking countsAgainst(Cause cause, String fact) {
+    Ranking countsAgainst(String cause, String fact) {
         assertThat(find(cause).against()).anyMatch(each -> each.contains(fact));
         return this;
     }
 
     /** The fact is listed as not known, and nowhere as true. */
-    Ranking doesNotKnow(Cause cause, String fact) {
+    Ranking doesNotKnow(String cause, String fact) {
         RankedCause found = find(cause);
         assertThat(found.unknown()).as("%s", found).anyMatch(each -> each.contains(fact));
         assertThat(found.supporting()).as("%s", found).noneMatch(each -> each.contains(fact));
@@ -84,15 +84,15 @@ final class Ranking {
         return this;
     }
 
-    Ranking advises(Cause cause, String step) {
-        assertThat(find(cause).next()).contains(step);
+    Ranking advises(String cause, String step) {
+        assertThat(find(cause).next()).containsIgnoringCase(step);
         return this;
     }
 
-    private RankedCause find(Cause cause) {
+    private RankedCause find(String cause) {
         return causes.stream()
-                .filter(each -> each.cause().equals(cause.key()))
+                .filter(each -> each.cause().equals(cause))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(cause.key() + " is not among " + causes));
+                .orElseThrow(() -> new AssertionError(cause + " is not among " + causes));
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** A member that was removed from its etcd cluster ends itself; to start it again is no advice. */
 class RemovalTest {
 
-    private static final String REMOVED = "m3 was removed from the cluster: its leader does not count it any more";
+    private static final String REMOVED = "m3 was removed from the cluster: the leader no longer lists it";
 
     /** Three members of a system that keeps a list of them. */
     private static Case listed() {
@@ -35,7 +35,7 @@ class RemovalTest {
         stops(listed().signal(Signal.COMMITTEE_SIZE, 3, "m1").passes(30).signal(Signal.COMMITTEE_SIZE, 2, "m1"))
                 .ranking()
                 .knows(MEMBER_STOPPED, REMOVED)
-                .advises(MEMBER_STOPPED, "take m3 out of this configuration; to have it back, etcdctl member add it");
+                .advises(MEMBER_STOPPED, "etcdctl member add m3");
     }
 
     /** {@code member remove}, then {@code member add} of another one, which has not been started yet. */
@@ -45,7 +45,7 @@ class RemovalTest {
                 .signal(Signal.COMMITTEE_SIZE, 3, "m1")
                 .passes(20)
                 .ranking()
-                .advises(MEMBER_STOPPED, "take m3 out of this configuration");
+                .advises(MEMBER_STOPPED, "take m3 out of the agent's configuration");
     }
 
     @Test
@@ -73,7 +73,7 @@ class RemovalTest {
         stops(listed().passes(30))
                 .ranking()
                 .saysNothingOf(REMOVED)
-                .advises(MEMBER_STOPPED, "then start it; if etcdctl member list does not show it");
+                .advises(MEMBER_STOPPED, "then start it. If `etcdctl member list` does not show it");
     }
 
     /** The two that the leader counts beside itself may be any two of three. */
@@ -88,7 +88,7 @@ class RemovalTest {
                 .firesFor("m5", "member-down")
                 .ranking()
                 .saysNothingOf("was removed from the cluster: its leader")
-                .advises(MEMBER_STOPPED, "if etcdctl member list does not show it");
+                .advises(MEMBER_STOPPED, "If `etcdctl member list` does not show it");
     }
 
     @Test
@@ -101,17 +101,17 @@ class RemovalTest {
                 .firesFor("m3", "member-down")
                 .ranking()
                 .saysNothingOf(REMOVED)
-                .advises(MEMBER_NEVER_JOINED, "start m3 on 127.0.0.1; if etcdctl member list does not show it");
+                .advises(MEMBER_NEVER_JOINED, "start m3 on 127.0.0.1. If `etcdctl member list` does not show it");
     }
 
     /** Netsy and zksync find nobody by gossip either, and have no such list. */
     @Test
     void aSystemWithoutAListOfMembersIsNotAskedForIt() {
-        stops(Case.without(3, "discovery-slow", "universe-incident").passes(30))
+        stops(Case.without("netsy", 3).passes(30))
                 .ranking()
                 .saysNothingOf("etcdctl")
                 .advises(MEMBER_STOPPED, "then start it");
-        Case.without(3, "discovery-slow", "universe-incident")
+        Case.without("netsy", 3)
                 .refuses("m3")
                 .bonds(1, "m1", "m2")
                 .passes(30)

@@ -3,8 +3,6 @@ package io.quorumwatch.desk.diagnosis;
 import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.POSSIBLE;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.desk.diagnosis.Cause.AGGREGATOR_STOPPED;
-import static io.quorumwatch.desk.diagnosis.Cause.ATTESTATION_EXPIRED;
 import static io.quorumwatch.desk.diagnosis.Cause.LINK_CUT;
 import static io.quorumwatch.desk.diagnosis.Cause.MEMBER_FROZEN;
 import static io.quorumwatch.desk.diagnosis.Cause.MEMBER_NEVER_JOINED;
@@ -55,8 +53,8 @@ class RunbookDoubleFaultTest {
     void anExpiredTicketWhileTheAggregatorIsStopped() {
         expiredWhileTheAggregatorIsStopped(well(Case.beginning(5)))
                 .ranking()
-                .begins(ATTESTATION_EXPIRED, VERY_LIKELY, "m5")
-                .goesOn(AGGREGATOR_STOPPED, VERY_LIKELY, "aggregator")
+                .begins("attestation-expired", VERY_LIKELY, "m5")
+                .goesOn("aggregator-stopped", VERY_LIKELY, "aggregator")
                 .doesNotName(NETWORK_PARTITION);
     }
 
@@ -82,7 +80,7 @@ class RunbookDoubleFaultTest {
                 .ranking()
                 .goesOnOrBegins(MEMBER_STOPPED, VERY_LIKELY)
                 .goesOnOrBegins(NETWORK_PARTITION, VERY_LIKELY)
-                .knows(NETWORK_PARTITION, "all members that run answer us");
+                .knows(NETWORK_PARTITION, "all running members respond to scrapes");
     }
 
     private static Case goneWhileTheRestIsParted(Case committee) {
@@ -108,7 +106,7 @@ class RunbookDoubleFaultTest {
                 .ranking()
                 .begins(MEMBER_FROZEN, VERY_LIKELY, "m5")
                 .goesOn(NETWORK_PARTITION, POSSIBLE)
-                .doesNotKnow(NETWORK_PARTITION, "where m5 would belong");
+                .doesNotKnow(NETWORK_PARTITION, "the partition of m5");
     }
 
     @Test
@@ -207,7 +205,7 @@ class RunbookDoubleFaultTest {
                 .parts("[3, 1, 1]")
                 .fires("leader-multiple")
                 .ranking()
-                .begins(ATTESTATION_EXPIRED, VERY_LIKELY, "m2", "m4")
+                .begins("attestation-expired", VERY_LIKELY, "m2", "m4")
                 .doesNotName(NETWORK_PARTITION);
     }
 

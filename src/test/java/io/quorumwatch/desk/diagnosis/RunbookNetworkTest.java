@@ -3,16 +3,12 @@ package io.quorumwatch.desk.diagnosis;
 import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.POSSIBLE;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.desk.diagnosis.Cause.ATTESTATION_EXPIRED;
-import static io.quorumwatch.desk.diagnosis.Cause.ATTESTATION_REFUSED;
 import static io.quorumwatch.desk.diagnosis.Cause.LINK_CUT;
 import static io.quorumwatch.desk.diagnosis.Cause.MEMBER_FROZEN;
 import static io.quorumwatch.desk.diagnosis.Cause.MEMBER_NEVER_JOINED;
 import static io.quorumwatch.desk.diagnosis.Cause.MEMBER_STOPPED;
 import static io.quorumwatch.desk.diagnosis.Cause.NETWORK_PARTITION;
-import static io.quorumwatch.desk.diagnosis.Cause.RELAY_UNREACHABLE;
 import static io.quorumwatch.desk.diagnosis.Cause.SPLIT_AT_START;
-import static io.quorumwatch.desk.diagnosis.Cause.UNKNOWN;
 import static io.quorumwatch.desk.diagnosis.Cause.WATCHER_CUT_OFF;
 
 import io.quorumwatch.bus.EventKind;
@@ -50,12 +46,12 @@ class RunbookNetworkTest {
                                 List.of()));
         five.ranking()
                 .begins(NETWORK_PARTITION, VERY_LIKELY)
-                .knows(NETWORK_PARTITION, "none of those that do not answer us connects the fragments");
+                .knows(NETWORK_PARTITION, "no unreachable member connects the partitions");
 
         five.link("m3", "m1", true)
                 .passes(2)
                 .ranking()
-                .doesNotKnow(NETWORK_PARTITION, "where m1 would belong, which does not answer us");
+                .doesNotKnow(NETWORK_PARTITION, "the partition of m1 (not responding to scrapes)");
     }
 
     @Test
@@ -69,10 +65,10 @@ class RunbookNetworkTest {
                 .fires("leader-multiple")
                 .ranking()
                 .begins(NETWORK_PARTITION, VERY_LIKELY)
-                .knows(NETWORK_PARTITION, "the bonds form fragments: [3, 2]")
-                .knows(NETWORK_PARTITION, "several members lead: m1, m4")
-                .doesNotKnow(NETWORK_PARTITION, "whether anybody is refused")
-                .advises(NETWORK_PARTITION, "do not restart members of the larger side")
+                .knows(NETWORK_PARTITION, "the committee is split into partitions: [3, 2]")
+                .knows(NETWORK_PARTITION, "several members claim to be leader: m1, m4")
+                .doesNotKnow(NETWORK_PARTITION, "whether any member is refused")
+                .advises(NETWORK_PARTITION, "do not restart members on the majority side")
                 .doesNotName(LINK_CUT, SPLIT_AT_START);
     }
 
@@ -91,8 +87,8 @@ class RunbookNetworkTest {
                                 "fragment_members", List.of(List.of("m1", "m3"), List.of("m2")),
                                 "missing_edges", List.of()))
                 .ranking()
-                .knows(NETWORK_PARTITION, "the bonds form fragments: m1, m3 | m2")
-                .advises(NETWORK_PARTITION, "check the network between the fragments m1, m3 | m2 (ping");
+                .knows(NETWORK_PARTITION, "the committee is split into partitions: m1, m3 | m2")
+                .advises(NETWORK_PARTITION, "check the network between the partitions m1, m3 | m2 (ping");
     }
 
     @Test
@@ -121,7 +117,7 @@ class RunbookNetworkTest {
                 .fires("leader-multiple")
                 .ranking()
                 .begins(NETWORK_PARTITION, VERY_LIKELY)
-                .knows(NETWORK_PARTITION, "the bonds form fragments: [3, 1, 1]");
+                .knows(NETWORK_PARTITION, "the committee is split into partitions: [3, 1, 1]");
     }
 
     @Test
@@ -158,7 +154,7 @@ class RunbookNetworkTest {
                 .fires("leader-multiple")
                 .ranking()
                 .begins(NETWORK_PARTITION, POSSIBLE)
-                .doesNotKnow(NETWORK_PARTITION, "the shape of the bonds")
+                .doesNotKnow(NETWORK_PARTITION, "which members are connected")
                 .doesNotName(LINK_CUT);
     }
 
@@ -203,9 +199,12 @@ class RunbookNetworkTest {
         Case cut = Case.of(3).bonds(1, "m1", "m3").passes(1).lacks("m1->m3").passes(7);
         cut.ranking()
                 .begins(LINK_CUT, POSSIBLE, "m1->m3")
-                .doesNotKnow(LINK_CUT, "whether other links of its ends follow");
+                .doesNotKnow(LINK_CUT, "whether other links of these members will fail");
 
-        cut.passes(1).ranking().begins(LINK_CUT, VERY_LIKELY, "m1->m3").knows(LINK_CUT, "no other link of its ends");
+        cut.passes(1)
+                .ranking()
+                .begins(LINK_CUT, VERY_LIKELY, "m1->m3")
+                .knows(LINK_CUT, "no other link of these members");
     }
 
     @Test
@@ -292,7 +291,7 @@ class RunbookNetworkTest {
                 .passes(1)
                 .ranking()
                 .begins(NETWORK_PARTITION, POSSIBLE)
-                .doesNotKnow(NETWORK_PARTITION, "by newer pages it is not the only one")
+                .doesNotKnow(NETWORK_PARTITION, "the latest scrapes show more links down")
                 .doesNotName(LINK_CUT);
     }
 
@@ -321,8 +320,8 @@ class RunbookNetworkTest {
         cut.passes(1)
                 .ranking()
                 .begins(LINK_CUT, VERY_LIKELY, "m1->m2", "m4->m5")
-                .knows(LINK_CUT, "no other has followed: m1->m2, m4->m5")
-                .advises(LINK_CUT, "likewise m4->m5")
+                .knows(LINK_CUT, "reachable members are down: m1->m2, m4->m5")
+                .advises(LINK_CUT, "the same applies to m4->m5")
                 .doesNotName(NETWORK_PARTITION);
     }
 
@@ -421,7 +420,7 @@ class RunbookNetworkTest {
                 .fires("round-stall")
                 .ranking()
                 .begins(MEMBER_STOPPED, VERY_LIKELY, "m2", "m3")
-                .doesNotName(SPLIT_AT_START, ATTESTATION_REFUSED);
+                .doesNotName(SPLIT_AT_START, "attestation-refused");
     }
 
     // "Symptom: … a server's log shows rival group leader detected"
@@ -441,7 +440,7 @@ class RunbookNetworkTest {
                 .ranking()
                 .begins(SPLIT_AT_START, VERY_LIKELY)
                 .knows(SPLIT_AT_START, "rival leaders met at")
-                .advises(SPLIT_AT_START, "restart the whole committee one by one");
+                .advises(SPLIT_AT_START, "one at a time");
     }
 
     private static Case beginsWithTwoLeaders() {
@@ -476,12 +475,9 @@ class RunbookNetworkTest {
     @Test
     void aCommitteeThatHasJustMergedIsGivenItsTimeToMend() {
         Case merged = beginsWithTwoLeaders().leads("m1").passes(8).fires("round-stall");
-        merged.ranking().advises(SPLIT_AT_START, "wait one minute for it to mend itself");
-        merged.passes(60).ranking().advises(SPLIT_AT_START, "it began apart and does not recover");
-        merged.calms("round-stall", null)
-                .fires("bond-missing")
-                .ranking()
-                .advises(SPLIT_AT_START, "wait one minute for it to mend itself");
+        merged.ranking().advises(SPLIT_AT_START, "wait one minute");
+        merged.passes(60).ranking().advises(SPLIT_AT_START, "started split and has not recovered");
+        merged.calms("round-stall", null).fires("bond-missing").ranking().advises(SPLIT_AT_START, "wait one minute");
     }
 
     /** Its own bonds are all that a refused member lacks for that. */
@@ -498,7 +494,7 @@ class RunbookNetworkTest {
         for (String sizes : List.of("[3, 2]", "[2, 2, 1]")) {
             parted.parts(sizes)
                     .ranking()
-                    .begins(ATTESTATION_EXPIRED, VERY_LIKELY, "m4")
+                    .begins("attestation-expired", VERY_LIKELY, "m4")
                     .goesOn(NETWORK_PARTITION, VERY_LIKELY);
         }
         Map<String, Object> named = Map.of(
@@ -512,15 +508,16 @@ class RunbookNetworkTest {
 
     @Test
     void aLeaderThatIsStuckOnItsWayIsNoPartedNetwork() {
-        Case.of(3)
+        Case.of("netsy", 3)
                 .leads()
                 .passes(15)
                 .cannotJudge("partition", UnknownReason.NO_SIGNAL)
                 .beginsFor("m2", "lead-change-stuck")
                 .fires("leader-absent")
                 .ranking()
-                .isUnknown()
-                .advises(UNKNOWN, "preflight|drain");
+                .begins("lead-change-stuck", LIKELY, "m2")
+                .doesNotName(NETWORK_PARTITION)
+                .advises("lead-change-stuck", "preflight|drain");
     }
 
     /** Members that wake are bonded again a moment before they answer us. */
@@ -627,7 +624,7 @@ class RunbookNetworkTest {
                 .lacks("m1->m4", "m2->m3")
                 .ranking()
                 .begins(NETWORK_PARTITION, POSSIBLE)
-                .doesNotKnow(NETWORK_PARTITION, "m1->m4, m2->m3 are missing")
+                .doesNotKnow(NETWORK_PARTITION, "m1->m4, m2->m3 are down")
                 .advises(NETWORK_PARTITION, "ends of m1->m4, m2->m3")
                 .doesNotName(LINK_CUT);
     }
@@ -746,7 +743,7 @@ class RunbookNetworkTest {
                 .ranking()
                 .goesOnOrBegins(SPLIT_AT_START, POSSIBLE)
                 .goesOnOrBegins(LINK_CUT, POSSIBLE)
-                .doesNotKnow(LINK_CUT, "whether the link was ever there");
+                .doesNotKnow(LINK_CUT, "whether the link was ever up");
     }
 
     @Test
@@ -757,7 +754,7 @@ class RunbookNetworkTest {
                 .lacks("m2->m3")
                 .ranking()
                 .begins(LINK_CUT, POSSIBLE, "m2->m3")
-                .doesNotKnow(LINK_CUT, "whether the link was ever there");
+                .doesNotKnow(LINK_CUT, "whether the link was ever up");
     }
 
     @Test
@@ -818,9 +815,9 @@ class RunbookNetworkTest {
                 .logs("m1", EventKind.BOOTSTRAP_FAILED)
                 .firesFor("m1", "member-booting")
                 .ranking()
-                .begins(RELAY_UNREACHABLE, VERY_LIKELY)
-                .knows(RELAY_UNREACHABLE, "m1, m2, m3 answer without their group")
-                .advises(RELAY_UNREACHABLE, "bootstrap peers");
+                .begins("relay-unreachable", VERY_LIKELY)
+                .knows("relay-unreachable", "m1, m2, m3 respond but have not joined their group")
+                .advises("relay-unreachable", "bootstrap peers");
     }
 
     @Test
@@ -837,7 +834,7 @@ class RunbookNetworkTest {
                 .joins(0, "m2")
                 .passes(2)
                 .ranking()
-                .begins(RELAY_UNREACHABLE, LIKELY)
+                .begins("relay-unreachable", LIKELY)
                 .doesNotName(Cause.MEMBER_RESTARTED);
     }
 
@@ -850,17 +847,17 @@ class RunbookNetworkTest {
                 .passes(10)
                 .fires("watcher-blind")
                 .ranking()
-                .countsAgainst(WATCHER_CUT_OFF, "did not stop answering at the same time");
+                .countsAgainst(WATCHER_CUT_OFF, "did not stop responding at the same time");
     }
 
     @Test
     void aSystemWithoutAUniverseHasNoRelay() {
-        Case.without(3, "discovery-slow", "universe-incident")
+        Case.without("netsy", 3)
                 .isOutside("m1", "m2", "m3")
                 .passes(130)
                 .firesFor("m1", "member-booting")
                 .ranking()
-                .doesNotName(RELAY_UNREACHABLE);
+                .doesNotName("relay-unreachable");
     }
 
     @Test
@@ -870,8 +867,8 @@ class RunbookNetworkTest {
                 .passes(130)
                 .firesFor("m1", "member-booting")
                 .ranking()
-                .begins(RELAY_UNREACHABLE, LIKELY)
-                .doesNotKnow(RELAY_UNREACHABLE, "whether bootstrapping failed");
+                .begins("relay-unreachable", LIKELY)
+                .doesNotKnow("relay-unreachable", "whether bootstrapping failed");
     }
 
     @Test
@@ -884,8 +881,8 @@ class RunbookNetworkTest {
                 .logs("m3", EventKind.BOOTSTRAP_FAILED)
                 .fires("discovery-slow")
                 .ranking()
-                .goesOn(RELAY_UNREACHABLE, POSSIBLE)
-                .doesNotKnow(RELAY_UNREACHABLE, "why only m3 has not joined");
+                .goesOn("relay-unreachable", POSSIBLE)
+                .doesNotKnow("relay-unreachable", "why only m3 has not joined");
     }
 
     @Test
@@ -896,7 +893,7 @@ class RunbookNetworkTest {
                 .fires("discovery-slow")
                 .ranking()
                 .isUnknown()
-                .advises(Cause.UNKNOWN, "Discovery is slow");
+                .advises(Cause.UNKNOWN, "see discovery-slow in the runbook");
     }
 
     @Test
@@ -906,7 +903,7 @@ class RunbookNetworkTest {
                 .passes(8)
                 .fires("leader-absent")
                 .ranking()
-                .doesNotName(RELAY_UNREACHABLE);
+                .doesNotName("relay-unreachable");
     }
 
     @Test
@@ -917,8 +914,8 @@ class RunbookNetworkTest {
                 .fires("watcher-blind")
                 .ranking()
                 .begins(WATCHER_CUT_OFF, VERY_LIKELY)
-                .knows(WATCHER_CUT_OFF, "we cannot see 3 of 6 members")
-                .advises(WATCHER_CUT_OFF, "before touching the cluster");
+                .knows(WATCHER_CUT_OFF, "the agent cannot reach 3 of 6 members")
+                .advises(WATCHER_CUT_OFF, "from another host");
     }
 
     @Test
@@ -931,7 +928,7 @@ class RunbookNetworkTest {
                 .fires("watcher-blind")
                 .ranking()
                 .begins(WATCHER_CUT_OFF, LIKELY)
-                .countsAgainst(WATCHER_CUT_OFF, "not stop answering at the same time");
+                .countsAgainst(WATCHER_CUT_OFF, "not stop responding at the same time");
     }
 
     @Test
@@ -954,8 +951,8 @@ class RunbookNetworkTest {
                 .fires("watcher-blind")
                 .ranking()
                 .begins(WATCHER_CUT_OFF, POSSIBLE)
-                .doesNotKnow(WATCHER_CUT_OFF, "what the members see of one another")
-                .goesOn(MEMBER_FROZEN, POSSIBLE, "aggregator", "m1", "m2", "m3")
+                .doesNotKnow(WATCHER_CUT_OFF, "whether the members reach each other")
+                .goesOn(MEMBER_FROZEN, POSSIBLE, "m1", "m2", "m3")
                 .doesNotName(MEMBER_STOPPED);
     }
 

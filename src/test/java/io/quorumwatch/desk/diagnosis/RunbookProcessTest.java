@@ -3,10 +3,6 @@ package io.quorumwatch.desk.diagnosis;
 import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.POSSIBLE;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.desk.diagnosis.Cause.AGGREGATOR_CRASH_LOOP;
-import static io.quorumwatch.desk.diagnosis.Cause.AGGREGATOR_STOPPED;
-import static io.quorumwatch.desk.diagnosis.Cause.ATTESTATION_REFUSED;
-import static io.quorumwatch.desk.diagnosis.Cause.CLIENTS_ABSENT;
 import static io.quorumwatch.desk.diagnosis.Cause.LINK_CUT;
 import static io.quorumwatch.desk.diagnosis.Cause.MEMBER_FROZEN;
 import static io.quorumwatch.desk.diagnosis.Cause.MEMBER_NEVER_JOINED;
@@ -47,8 +43,8 @@ class RunbookProcessTest {
                 .passes(10)
                 .ranking()
                 .isUnknown()
-                .knows(UNKNOWN, "its port does not answer, and all peers have bonds to m2")
-                .advises(UNKNOWN, "so it runs: correct its address in this configuration");
+                .knows(UNKNOWN, "scraping m2 fails: refused, but all peers have bonds to it")
+                .advises(UNKNOWN, "correct the address of m2");
     }
 
     @Test
@@ -62,7 +58,7 @@ class RunbookProcessTest {
                 .ranking()
                 .begins(MEMBER_STOPPED, VERY_LIKELY, "m2")
                 .knows(MEMBER_STOPPED, "refused connections since 2026-05-01T12:00:31Z")
-                .knows(MEMBER_STOPPED, "all 2 peers of m2 that answer lack their bond to it")
+                .knows(MEMBER_STOPPED, "all 2 peers of m2 that respond have lost their bond to it")
                 .advises(MEMBER_STOPPED, "127.0.0.1")
                 .doesNotName(MEMBER_FROZEN, NETWORK_PARTITION);
     }
@@ -101,7 +97,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .begins(MEMBER_STOPPED, VERY_LIKELY, "m2")
-                .knows(MEMBER_STOPPED, "m2: its name has not been known since 2026-05-01T12:00:31Z");
+                .knows(MEMBER_STOPPED, "m2: its host name has not resolved since 2026-05-01T12:00:31Z");
     }
 
     @Test
@@ -113,7 +109,7 @@ class RunbookProcessTest {
                 .fires("quorum-lost")
                 .ranking()
                 .begins(MEMBER_STOPPED, VERY_LIKELY, "m2", "m3")
-                .doesNotName(ATTESTATION_REFUSED);
+                .doesNotName("attestation-refused");
     }
 
     @Test
@@ -135,9 +131,9 @@ class RunbookProcessTest {
                 .fires("participants-zero")
                 .firesFor("aggregator", "member-down")
                 .ranking()
-                .begins(AGGREGATOR_STOPPED, POSSIBLE, "aggregator")
-                .goesOn(CLIENTS_ABSENT, POSSIBLE)
-                .doesNotKnow(CLIENTS_ABSENT, "aggregator, through which they come, does not answer us");
+                .begins("aggregator-stopped", POSSIBLE, "aggregator")
+                .goesOn("clients-absent", POSSIBLE)
+                .doesNotKnow("clients-absent", "aggregator, which registers them, does not respond");
     }
 
     /** Its log is read before its page is looked at again. */
@@ -164,7 +160,7 @@ class RunbookProcessTest {
                 .passes(3)
                 .firesFor("m2", "member-lagging")
                 .ranking()
-                .doesNotKnow(MEMBER_RESTARTED, "whether m2 catches up (its log is not read)")
+                .doesNotKnow(MEMBER_RESTARTED, "whether m2 is catching up (its log is not read)")
                 .saysNothingOf("no log says");
     }
 
@@ -187,7 +183,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .begins(MEMBER_STOPPED, POSSIBLE, "m2")
-                .doesNotKnow(MEMBER_STOPPED, "whether m2 runs")
+                .doesNotKnow(MEMBER_STOPPED, "whether m2 is running")
                 .countsAgainst(MEMBER_STOPPED, "2 of 2 peers of m2 have kept their bond to it");
     }
 
@@ -197,7 +193,7 @@ class RunbookProcessTest {
         gone.ranking()
                 .begins(MEMBER_STOPPED, LIKELY, "m2")
                 .knows(MEMBER_STOPPED, "m2 was running before")
-                .doesNotKnow(MEMBER_STOPPED, "they still show them so far");
+                .doesNotKnow(MEMBER_STOPPED, "the peer timeout has not passed yet");
 
         gone.bonds(1, "m1", "m3").passes(1).ranking().begins(MEMBER_STOPPED, VERY_LIKELY, "m2");
     }
@@ -211,7 +207,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .begins(MEMBER_FROZEN, LIKELY, "m2")
-                .advises(MEMBER_FROZEN, "if it does not wake");
+                .advises(MEMBER_FROZEN, "if it does not resume");
     }
 
     @Test
@@ -265,7 +261,7 @@ class RunbookProcessTest {
                 .firesFor("m3", "member-down")
                 .ranking()
                 .begins(MEMBER_NEVER_JOINED, VERY_LIKELY, "m3")
-                .knows(MEMBER_NEVER_JOINED, "the committee was seen to begin without m3")
+                .knows(MEMBER_NEVER_JOINED, "the committee started without m3")
                 .goesOn(MEMBER_STOPPED, LIKELY, "m3")
                 .advises(MEMBER_NEVER_JOINED, "correct the committee's size");
     }
@@ -281,7 +277,7 @@ class RunbookProcessTest {
                 .begins(MEMBER_STOPPED, LIKELY, "m3")
                 .goesOn(MEMBER_NEVER_JOINED, LIKELY, "m3")
                 .doesNotKnow(MEMBER_STOPPED, "whether peers have lost their bonds to m3")
-                .countsAgainst(MEMBER_NEVER_JOINED, "was not seen to begin without m3");
+                .countsAgainst(MEMBER_NEVER_JOINED, "was not seen starting without m3");
     }
 
     @Test
@@ -304,7 +300,7 @@ class RunbookProcessTest {
                 .firesFor("m3", "member-booting")
                 .ranking()
                 .begins(MEMBER_NEVER_JOINED, LIKELY, "m3")
-                .knows(MEMBER_NEVER_JOINED, "has answered without its group since 2026-05-01T12:00:01Z")
+                .knows(MEMBER_NEVER_JOINED, "has been running outside the committee since 2026-05-01T12:00:01Z")
                 .advises(MEMBER_NEVER_JOINED, "bootstrap peers");
     }
 
@@ -332,7 +328,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .begins(MEMBER_FROZEN, VERY_LIKELY, "m2")
-                .knows(MEMBER_FROZEN, "m2 cannot be reached since 2026-05-01T12:00:")
+                .knows(MEMBER_FROZEN, "m2 has been unreachable since 2026-05-01T12:00:")
                 .advises(MEMBER_FROZEN, "ping -c 3");
     }
 
@@ -349,7 +345,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .begins(MEMBER_FROZEN, VERY_LIKELY, "m2")
-                .knows(MEMBER_FROZEN, "has not answered since 2026-05-01T12:00:51Z");
+                .knows(MEMBER_FROZEN, "has not responded since 2026-05-01T12:00:51Z");
     }
 
     @Test
@@ -384,7 +380,7 @@ class RunbookProcessTest {
 
     @Test
     void aSystemWithoutAUniverseIsNotAskedForItsUniverse() {
-        Case.without(3, "discovery-slow", "universe-incident")
+        Case.without("netsy", 3)
                 .isOutside("m3")
                 .bonds(1, "m1", "m2")
                 .passes(130)
@@ -403,7 +399,7 @@ class RunbookProcessTest {
                 .fires("round-stall")
                 .ranking()
                 .goesOnOrBegins(MEMBER_NEVER_JOINED, POSSIBLE)
-                .doesNotKnow(MEMBER_NEVER_JOINED, "m3 has not been looked at yet");
+                .doesNotKnow(MEMBER_NEVER_JOINED, "m3 has not been scraped yet");
     }
 
     @Test
@@ -426,7 +422,7 @@ class RunbookProcessTest {
                 .firesFor("m3", "member-hung")
                 .ranking()
                 .begins(MEMBER_FROZEN, LIKELY, "m3")
-                .knows(MEMBER_FROZEN, "m3 answers while no counter of its group moves");
+                .knows(MEMBER_FROZEN, "m3 responds, but its activity counters do not change");
     }
 
     @Test
@@ -438,7 +434,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .begins(MEMBER_STARVED, VERY_LIKELY, "m2")
-                .knows(MEMBER_STARVED, "stopped answering 4 times in 5 min")
+                .knows(MEMBER_STARVED, "stopped responding 4 times in 5 min")
                 .knows(MEMBER_STARVED, "peers missed heartbeats of m2")
                 .doesNotName(MEMBER_FROZEN);
     }
@@ -450,7 +446,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .begins(MEMBER_STARVED, VERY_LIKELY, "m2")
-                .knows(MEMBER_STARVED, "m2 still wrote its log at 2026-05-01T12:00:38Z");
+                .knows(MEMBER_STARVED, "m2 was still logging at 2026-05-01T12:00:38Z");
     }
 
     @Test
@@ -523,7 +519,7 @@ class RunbookProcessTest {
                 .firesFor("m3", "member-lagging")
                 .ranking()
                 .begins(MEMBER_RESTARTED, VERY_LIKELY, "m3")
-                .knows(MEMBER_RESTARTED, "began anew at 2026-05-01T12:01:31Z");
+                .knows(MEMBER_RESTARTED, "restarted at 2026-05-01T12:01:31Z");
     }
 
     @Test
@@ -571,7 +567,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-lagging")
                 .ranking()
                 .begins(MEMBER_RESTARTED, LIKELY, "m2")
-                .knows(MEMBER_RESTARTED, "began anew at 2026-05-01T12:00:18Z");
+                .knows(MEMBER_RESTARTED, "restarted at 2026-05-01T12:00:18Z");
     }
 
     @Test
@@ -598,7 +594,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .advises(MEMBER_STOPPED, "find out why m1 is not running")
-                .advises(MEMBER_STOPPED, "likewise m2");
+                .advises(MEMBER_STOPPED, "the same applies to m2");
     }
 
     @Test
@@ -707,11 +703,11 @@ class RunbookProcessTest {
                 .firesFor("aggregator", "crash-loop")
                 .firesFor("aggregator", "member-down")
                 .ranking()
-                .begins(AGGREGATOR_CRASH_LOOP, VERY_LIKELY, "aggregator")
-                .goesOn(AGGREGATOR_STOPPED, VERY_LIKELY, "aggregator")
+                .begins("aggregator-crash-loop", VERY_LIKELY, "aggregator")
+                .goesOn("aggregator-stopped", VERY_LIKELY, "aggregator")
                 // "lower client concurrency by splitting the publisher fleet", "tune the aggregator's stream buffer"
-                .advises(AGGREGATOR_CRASH_LOOP, "split the publishers")
-                .advises(AGGREGATOR_CRASH_LOOP, "stream buffer");
+                .advises("aggregator-crash-loop", "split the publishers")
+                .advises("aggregator-crash-loop", "stream buffer");
     }
 
     @Test
@@ -723,7 +719,7 @@ class RunbookProcessTest {
                 .passes(5)
                 .fires("round-stall")
                 .ranking()
-                .doesNotName(AGGREGATOR_CRASH_LOOP, AGGREGATOR_STOPPED);
+                .doesNotName("aggregator-crash-loop", "aggregator-stopped");
     }
 
     @Test
@@ -737,7 +733,7 @@ class RunbookProcessTest {
                 .passes(20)
                 .firesFor("aggregator", "crash-loop")
                 .ranking()
-                .begins(AGGREGATOR_CRASH_LOOP, LIKELY, "aggregator");
+                .begins("aggregator-crash-loop", LIKELY, "aggregator");
     }
 
     // "Stuck rounds: … aggregator is down" (seed 000, alert 1)
@@ -749,7 +745,7 @@ class RunbookProcessTest {
                 .fires("round-stall")
                 .firesFor("aggregator", "member-down")
                 .ranking()
-                .begins(AGGREGATOR_STOPPED, VERY_LIKELY, "aggregator")
+                .begins("aggregator-stopped", VERY_LIKELY, "aggregator")
                 .doesNotName(MEMBER_STOPPED)
                 .saysNothingOf("bonds to aggregator");
     }
@@ -762,7 +758,7 @@ class RunbookProcessTest {
                 .passes(30)
                 .fires("leader-absent")
                 .ranking()
-                .doesNotName(AGGREGATOR_STOPPED);
+                .doesNotName("aggregator-stopped");
     }
 
     @Test
@@ -872,7 +868,7 @@ class RunbookProcessTest {
                     .fires("watcher-blind")
                     .ranking()
                     .isUnknown()
-                    .knows(UNKNOWN, "m1 answers, but not with a page that can be read: " + failure.word())
+                    .knows(UNKNOWN, "m1 responds, but the response is unusable: " + failure.word())
                     .advises(
                             UNKNOWN,
                             failure == ScrapeFailure.TLS
@@ -905,7 +901,7 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .begins(MEMBER_STOPPED, VERY_LIKELY, "m2")
-                .knows(MEMBER_STOPPED, "whoever takes its connections does not reach it: closed")
+                .knows(MEMBER_STOPPED, "a proxy accepts connections but cannot reach it: closed")
                 .doesNotName(WATCHER_CUT_OFF);
     }
 
@@ -918,8 +914,8 @@ class RunbookProcessTest {
                 .fires("watcher-blind")
                 .ranking()
                 .begins(WATCHER_CUT_OFF, VERY_LIKELY)
-                .knows(WATCHER_CUT_OFF, "we have not got to look at m1 since 2026-05-01T12:00:30Z")
-                .advises(WATCHER_CUT_OFF, "give the agent more processor time");
+                .knows(WATCHER_CUT_OFF, "the agent has not scraped m1 since 2026-05-01T12:00:30Z")
+                .advises(WATCHER_CUT_OFF, "give the agent more CPU");
     }
 
     @Test
@@ -930,8 +926,8 @@ class RunbookProcessTest {
                 .firesFor("m2", "member-down")
                 .ranking()
                 .begins(WATCHER_CUT_OFF, VERY_LIKELY)
-                .knows(WATCHER_CUT_OFF, "we could not ask m2: access")
-                .advises(WATCHER_CUT_OFF, "make readable to the agent what m2 is to be asked with")
+                .knows(WATCHER_CUT_OFF, "the agent could not scrape m2: access")
+                .advises(WATCHER_CUT_OFF, "files for m2 readable by the agent")
                 .doesNotName(MEMBER_STOPPED, MEMBER_FROZEN);
     }
 
@@ -940,8 +936,8 @@ class RunbookProcessTest {
         Case.of(3)
                 .firesFor("m2", "crash-loop")
                 .ranking()
-                .isUnknown()
-                .advises(UNKNOWN, "panic|fatal|error")
+                .begins("crash-loop", LIKELY, "m2")
+                .advises("crash-loop", "panic|fatal|error")
                 .saysNothingOf("ggregator");
     }
 
@@ -951,8 +947,8 @@ class RunbookProcessTest {
         Case hidden = Case.of(3).isSilent("m2").passes(8).firesFor("m2", "member-down");
         hidden.ranking()
                 .begins(MEMBER_FROZEN, POSSIBLE, "m2")
-                .doesNotKnow(MEMBER_FROZEN, "give up their bonds to it: they still show them so far")
-                .advises(MEMBER_FROZEN, "do not restart it while its peers show their bonds");
+                .doesNotKnow(MEMBER_FROZEN, "will drop their bonds to it: the peer timeout has not passed yet")
+                .advises(MEMBER_FROZEN, "do not restart it while its peers still have bonds");
 
         hidden.passes(1)
                 .ranking()

@@ -3,12 +3,7 @@ package io.quorumwatch.desk.diagnosis;
 import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.POSSIBLE;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.desk.diagnosis.Cause.ATTESTATION_EXPIRED;
-import static io.quorumwatch.desk.diagnosis.Cause.ATTESTATION_REFUSED;
-import static io.quorumwatch.desk.diagnosis.Cause.CLOCK_SKEW;
-import static io.quorumwatch.desk.diagnosis.Cause.IMAGE_MISMATCH;
 import static io.quorumwatch.desk.diagnosis.Cause.NETWORK_PARTITION;
-import static io.quorumwatch.desk.diagnosis.Cause.RELAY_UNREACHABLE;
 import static io.quorumwatch.desk.diagnosis.Cause.WRONG_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,13 +42,13 @@ class RunbookTrustTest {
         refused()
                 .logs("m1", EventKind.TICKET_EXPIRED, "m3")
                 .ranking()
-                .begins(ATTESTATION_EXPIRED, VERY_LIKELY, "m3")
-                .knows(ATTESTATION_EXPIRED, "is refused as unauthorized by m1, m2")
-                .goesOn(ATTESTATION_REFUSED, VERY_LIKELY, "m3")
-                .doesNotName(NETWORK_PARTITION, IMAGE_MISMATCH)
+                .begins("attestation-expired", VERY_LIKELY, "m3")
+                .knows("attestation-expired", "is refused as unauthorized by m1, m2")
+                .goesOn("attestation-refused", VERY_LIKELY, "m3")
+                .doesNotName(NETWORK_PARTITION, "image-mismatch")
                 // "Fix: restart the peer", "check the TDX host's attestation service reachability"
-                .advises(ATTESTATION_EXPIRED, "restart m3")
-                .advises(ATTESTATION_EXPIRED, "attestation service");
+                .advises("attestation-expired", "restart m3")
+                .advises("attestation-expired", "attestation service");
     }
 
     /** All were redeployed with other settings, and the configuration still names the group that they made before. */
@@ -68,8 +63,8 @@ class RunbookTrustTest {
                 .ranking()
                 .begins(WRONG_GROUP, LIKELY)
                 .knows(WRONG_GROUP, "the members are in group 77aa01bc9e, and the configuration says 5d0c91e7a2")
-                .doesNotName(RELAY_UNREACHABLE)
-                .advises(WRONG_GROUP, "take 'group: 5d0c91e7a2' out of the parameters of acme");
+                .doesNotName("relay-unreachable")
+                .advises(WRONG_GROUP, "`group` of acme (now 5d0c91e7a2)");
     }
 
     @Test
@@ -86,20 +81,20 @@ class RunbookTrustTest {
     // "On the peer side, logs mention an expired quote."
     @Test
     void aQuoteThatTheMemberItselfCallsExpiredHasExpired() {
-        refused().logs("m3", EventKind.QUOTE_EXPIRED).ranking().begins(ATTESTATION_EXPIRED, VERY_LIKELY, "m3");
+        refused().logs("m3", EventKind.QUOTE_EXPIRED).ranking().begins("attestation-expired", VERY_LIKELY, "m3");
     }
 
     @Test
     void aRefusalThatNobodyExplainsMayBeAnExpiryASkewOrAnImageInTheRunbooksOrder() {
         Ranking ranking = refused()
                 .ranking()
-                .begins(ATTESTATION_REFUSED, VERY_LIKELY, "m3")
-                .goesOn(ATTESTATION_EXPIRED, POSSIBLE, "m3")
-                .goesOn(CLOCK_SKEW, POSSIBLE, "m3")
-                .goesOn(IMAGE_MISMATCH, POSSIBLE, "m3")
-                .doesNotKnow(ATTESTATION_EXPIRED, "when the ticket of m3 ends")
-                .doesNotKnow(CLOCK_SKEW, "whether the clocks of m3 and its peers agree")
-                .doesNotKnow(IMAGE_MISMATCH, "whether the image of m3 is the committee's");
+                .begins("attestation-refused", VERY_LIKELY, "m3")
+                .goesOn("attestation-expired", POSSIBLE, "m3")
+                .goesOn("clock-skew", POSSIBLE, "m3")
+                .goesOn("image-mismatch", POSSIBLE, "m3")
+                .doesNotKnow("attestation-expired", "when the ticket of m3 expires")
+                .doesNotKnow("clock-skew", "whether the clocks of m3 and its peers agree")
+                .doesNotKnow("image-mismatch", "whether the image of m3 matches the committee's");
         assertThat(ranking.causes.stream().map(cause -> cause.cause()))
                 .containsSubsequence("attestation-expired", "clock-skew", "image-mismatch");
     }
@@ -110,8 +105,8 @@ class RunbookTrustTest {
                 .signal(Signal.ATTESTATION_EXPIRY, FUTURE, "m3")
                 .passes(1)
                 .ranking()
-                .begins(ATTESTATION_REFUSED, VERY_LIKELY, "m3")
-                .doesNotName(ATTESTATION_EXPIRED);
+                .begins("attestation-refused", VERY_LIKELY, "m3")
+                .doesNotName("attestation-expired");
     }
 
     @Test
@@ -120,9 +115,9 @@ class RunbookTrustTest {
                 .signal(Signal.ATTESTATION_EXPIRY, PAST, "m3")
                 .passes(1)
                 .ranking()
-                .begins(ATTESTATION_EXPIRED, VERY_LIKELY, "m3")
-                .knows(ATTESTATION_EXPIRED, "ran out at 2026-05-01T12:00:30Z")
-                .doesNotName(NETWORK_PARTITION, CLOCK_SKEW);
+                .begins("attestation-expired", VERY_LIKELY, "m3")
+                .knows("attestation-expired", "expired at 2026-05-01T12:00:30Z")
+                .doesNotName(NETWORK_PARTITION, "clock-skew");
     }
 
     @ParameterizedTest
@@ -132,10 +127,10 @@ class RunbookTrustTest {
                 .signal(Signal.ATTESTATION_EXPIRY, nonsense, "m3")
                 .passes(1)
                 .ranking()
-                .begins(ATTESTATION_REFUSED, VERY_LIKELY, "m3")
-                .goesOn(ATTESTATION_EXPIRED, POSSIBLE, "m3")
-                .goesOn(CLOCK_SKEW, POSSIBLE, "m3")
-                .doesNotKnow(ATTESTATION_EXPIRED, "when the ticket of m3 ends");
+                .begins("attestation-refused", VERY_LIKELY, "m3")
+                .goesOn("attestation-expired", POSSIBLE, "m3")
+                .goesOn("clock-skew", POSSIBLE, "m3")
+                .doesNotKnow("attestation-expired", "when the ticket of m3 expires");
     }
 
     @Test
@@ -146,7 +141,7 @@ class RunbookTrustTest {
                 .passes(20)
                 .fires("round-stall")
                 .ranking()
-                .doesNotName(ATTESTATION_EXPIRED);
+                .doesNotName("attestation-expired");
     }
 
     @Test
@@ -155,9 +150,9 @@ class RunbookTrustTest {
                 .calms("partition", null)
                 .fires("leader-multiple")
                 .ranking()
-                .begins(ATTESTATION_REFUSED, POSSIBLE, "m3")
-                .doesNotKnow(ATTESTATION_REFUSED, "whether m3 is refused as unauthorized (no log is read)")
-                .doesNotName(ATTESTATION_EXPIRED, CLOCK_SKEW, IMAGE_MISMATCH);
+                .begins("attestation-refused", POSSIBLE, "m3")
+                .doesNotKnow("attestation-refused", "whether m3 is refused as unauthorized (no log is read)")
+                .doesNotName("attestation-expired", "clock-skew", "image-mismatch");
     }
 
     @Test
@@ -168,7 +163,7 @@ class RunbookTrustTest {
                 .splitsOffTheThirdFor(15)
                 .ranking()
                 .begins(NETWORK_PARTITION, VERY_LIKELY)
-                .doesNotName(ATTESTATION_EXPIRED, ATTESTATION_REFUSED, CLOCK_SKEW, IMAGE_MISMATCH);
+                .doesNotName("attestation-expired", "attestation-refused", "clock-skew", "image-mismatch");
     }
 
     @Test
@@ -180,9 +175,9 @@ class RunbookTrustTest {
                 .signal(Signal.ATTESTATION_EXPIRY, PAST, "m3")
                 .passes(1)
                 .ranking()
-                .begins(ATTESTATION_EXPIRED, VERY_LIKELY, "m3")
-                .goesOn(ATTESTATION_REFUSED, POSSIBLE, "m3")
-                .doesNotKnow(ATTESTATION_REFUSED, "no log that is read would tell")
+                .begins("attestation-expired", VERY_LIKELY, "m3")
+                .goesOn("attestation-refused", POSSIBLE, "m3")
+                .doesNotKnow("attestation-refused", "the logs that are read would not show it")
                 .doesNotName(NETWORK_PARTITION);
     }
 
@@ -192,7 +187,7 @@ class RunbookTrustTest {
                 .logsAreRead()
                 .logs("m1", EventKind.BOND_FORMED, "m2")
                 .ranking()
-                .goesOn(ATTESTATION_REFUSED, POSSIBLE, "m3");
+                .goesOn("attestation-refused", POSSIBLE, "m3");
     }
 
     @Test
@@ -203,14 +198,14 @@ class RunbookTrustTest {
                 .logs("m1", EventKind.NODE_UP)
                 .splitsOffTheThirdFor(15)
                 .ranking()
-                .goesOn(ATTESTATION_REFUSED, POSSIBLE, "m3");
+                .goesOn("attestation-refused", POSSIBLE, "m3");
     }
 
     @Test
     void theLogOfALonelyMemberIsAWitnessOnceItMustHaveTriedAgain() {
         Case lonely = Case.of(3).logs("m3", EventKind.LOG_FOLLOWED).passes(1).splitsOffTheThirdFor(67);
-        lonely.ranking().begins(NETWORK_PARTITION, VERY_LIKELY).goesOn(ATTESTATION_REFUSED, POSSIBLE, "m3");
-        lonely.passes(5).ranking().begins(NETWORK_PARTITION, VERY_LIKELY).doesNotName(ATTESTATION_REFUSED);
+        lonely.ranking().begins(NETWORK_PARTITION, VERY_LIKELY).goesOn("attestation-refused", POSSIBLE, "m3");
+        lonely.passes(5).ranking().begins(NETWORK_PARTITION, VERY_LIKELY).doesNotName("attestation-refused");
     }
 
     @Test
@@ -221,12 +216,12 @@ class RunbookTrustTest {
                 .ranking()
                 .begins(NETWORK_PARTITION, VERY_LIKELY)
                 .saysNothingOf("unauthorized")
-                .doesNotName(ATTESTATION_EXPIRED, ATTESTATION_REFUSED, CLOCK_SKEW, IMAGE_MISMATCH);
+                .doesNotName("attestation-expired", "attestation-refused", "clock-skew", "image-mismatch");
     }
 
     @Test
     void aMemberThatBondsAgainIsNotExpelledAnyMore() {
-        refused().bonds(2, "m1", "m2", "m3").passes(2).ranking().doesNotName(ATTESTATION_REFUSED);
+        refused().bonds(2, "m1", "m2", "m3").passes(2).ranking().doesNotName("attestation-refused");
     }
 
     // "Clock skew between the peer and the committee."
@@ -236,10 +231,10 @@ class RunbookTrustTest {
                 .logs("m1", EventKind.TICKET_EXPIRED, "m3")
                 .logs("m3", EventKind.CLOCK_OFF)
                 .ranking()
-                .begins(CLOCK_SKEW, VERY_LIKELY, "m3")
-                .goesOn(ATTESTATION_EXPIRED, POSSIBLE, "m3")
+                .begins("clock-skew", VERY_LIKELY, "m3")
+                .goesOn("attestation-expired", POSSIBLE, "m3")
                 // "Fix: NTP on both sides."
-                .advises(CLOCK_SKEW, "on its peers: chronyc");
+                .advises("clock-skew", "its peers with `chronyc");
     }
 
     // "The committee rejects a quote whose exp has already passed in its local clock."
@@ -250,9 +245,9 @@ class RunbookTrustTest {
                 .logs("m1", EventKind.TICKET_EXPIRED, "m3")
                 .passes(1)
                 .ranking()
-                .begins(CLOCK_SKEW, VERY_LIKELY, "m3")
-                .knows(CLOCK_SKEW, "by our clock it is not")
-                .doesNotName(ATTESTATION_EXPIRED);
+                .begins("clock-skew", VERY_LIKELY, "m3")
+                .knows("clock-skew", "valid by the agent's clock")
+                .doesNotName("attestation-expired");
     }
 
     // "MR_TD mismatch. The peer is running a different image than the committee expects."
@@ -261,20 +256,20 @@ class RunbookTrustTest {
         refused()
                 .logs("m3", EventKind.IMAGE_REFUSED)
                 .ranking()
-                .begins(IMAGE_MISMATCH, VERY_LIKELY, "m3")
-                .goesOn(ATTESTATION_EXPIRED, POSSIBLE, "m3")
+                .begins("image-mismatch", VERY_LIKELY, "m3")
+                .goesOn("attestation-expired", POSSIBLE, "m3")
                 // "Fix: re-build the peer image from the current release"
-                .advises(IMAGE_MISMATCH, "release");
+                .advises("image-mismatch", "release");
     }
 
     @Test
     void aPeerThatTellsOfAnotherImageMeansTheMemberThatItNames() {
-        refused().logs("m1", EventKind.IMAGE_REFUSED, "m3").ranking().begins(IMAGE_MISMATCH, VERY_LIKELY, "m3");
+        refused().logs("m1", EventKind.IMAGE_REFUSED, "m3").ranking().begins("image-mismatch", VERY_LIKELY, "m3");
     }
 
     @Test
     void aTicketThatWasRefusedAsExpiredIsNoOtherImage() {
-        refused().logs("m2", EventKind.TICKET_EXPIRED, "m3").ranking().doesNotName(IMAGE_MISMATCH);
+        refused().logs("m2", EventKind.TICKET_EXPIRED, "m3").ranking().doesNotName("image-mismatch");
     }
 
     @Test
@@ -282,9 +277,9 @@ class RunbookTrustTest {
         refused()
                 .logs("m1", EventKind.PEER_REFUSED, "m3")
                 .ranking()
-                .begins(ATTESTATION_REFUSED, VERY_LIKELY, "m3")
-                .goesOn(ATTESTATION_EXPIRED, POSSIBLE, "m3")
-                .goesOn(IMAGE_MISMATCH, POSSIBLE, "m3");
+                .begins("attestation-refused", VERY_LIKELY, "m3")
+                .goesOn("attestation-expired", POSSIBLE, "m3")
+                .goesOn("image-mismatch", POSSIBLE, "m3");
     }
 
     @Test
@@ -340,7 +335,7 @@ class RunbookTrustTest {
                     .logs("m2", EventKind.PEER_REFUSED, "m3")
                     .passes(9);
         }
-        twice.firesFor("m3", "attestation-refused").ranking().knows(ATTESTATION_REFUSED, "was refused 2 times");
+        twice.firesFor("m3", "attestation-refused").ranking().knows("attestation-refused", "was refused 2 times");
     }
 
     @Test
@@ -350,7 +345,7 @@ class RunbookTrustTest {
                 .logs("m3", EventKind.REFUSED_BY_PEER, Map.of("peer", "4c210e8340"))
                 .firesFor("m3", "attestation-refused")
                 .ranking()
-                .knows(ATTESTATION_REFUSED, "refused as unauthorized by 4c210e8340");
+                .knows("attestation-refused", "refused as unauthorized by 4c210e8340");
     }
 
     @Test
@@ -364,9 +359,9 @@ class RunbookTrustTest {
                 .passes(5)
                 .firesFor("m3", "attestation-refused")
                 .ranking()
-                .begins(ATTESTATION_REFUSED, LIKELY, "m3")
-                .knows(ATTESTATION_REFUSED, "unauthorized by m2")
-                .countsAgainst(ATTESTATION_REFUSED, "refused no more than once");
+                .begins("attestation-refused", LIKELY, "m3")
+                .knows("attestation-refused", "unauthorized by m2")
+                .countsAgainst("attestation-refused", "refused no more than once");
     }
 
     @Test
@@ -378,12 +373,12 @@ class RunbookTrustTest {
                 .leads("m1")
                 .bonds(2, "m1", "m2", "m3")
                 .passes(8);
-        healed.fires("round-stall").ranking().goesOnOrBegins(ATTESTATION_EXPIRED, LIKELY);
-        healed.passes(5).ranking().doesNotName(ATTESTATION_EXPIRED, ATTESTATION_REFUSED, CLOCK_SKEW);
+        healed.fires("round-stall").ranking().goesOnOrBegins("attestation-expired", LIKELY);
+        healed.passes(5).ranking().doesNotName("attestation-expired", "attestation-refused", "clock-skew");
         healed.splitsOffTheThirdFor(15)
                 .ranking()
                 .begins(NETWORK_PARTITION, VERY_LIKELY)
-                .doesNotName(ATTESTATION_EXPIRED);
+                .doesNotName("attestation-expired");
     }
 
     @Test
@@ -393,7 +388,7 @@ class RunbookTrustTest {
                 .hides(Signal.BONDS, "m3")
                 .passes(30)
                 .ranking()
-                .goesOnOrBegins(ATTESTATION_EXPIRED, LIKELY);
+                .goesOnOrBegins("attestation-expired", LIKELY);
     }
 
     @Test
@@ -405,7 +400,7 @@ class RunbookTrustTest {
                 .logs("m3", EventKind.REFUSED_BY_PEER, "m2")
                 .logs("m2", EventKind.TICKET_EXPIRED, "m3")
                 .ranking()
-                .begins(ATTESTATION_EXPIRED, VERY_LIKELY, "m3")
-                .knows(ATTESTATION_EXPIRED, "is refused as unauthorized by m2");
+                .begins("attestation-expired", VERY_LIKELY, "m3")
+                .knows("attestation-expired", "is refused as unauthorized by m2");
     }
 }

@@ -3,12 +3,9 @@ package io.quorumwatch.desk.diagnosis;
 import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.POSSIBLE;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.desk.diagnosis.Cause.CLIENTS_ABSENT;
-import static io.quorumwatch.desk.diagnosis.Cause.DISK_SLOW;
 import static io.quorumwatch.desk.diagnosis.Cause.MEMBER_RESTARTED;
 import static io.quorumwatch.desk.diagnosis.Cause.MEMBER_STOPPED;
 import static io.quorumwatch.desk.diagnosis.Cause.NETWORK_PARTITION;
-import static io.quorumwatch.desk.diagnosis.Cause.NETWORK_SLOW;
 
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
@@ -26,11 +23,11 @@ class RunbookWorkTest {
                 .passes(30)
                 .fires("round-stall")
                 .ranking()
-                .begins(CLIENTS_ABSENT, LIKELY)
-                .knows(CLIENTS_ABSENT, "the client registry holds 2, a round needs 4")
+                .begins("clients-absent", LIKELY)
+                .knows("clients-absent", "the client registry holds 2, a round needs 4")
                 // "Check: zipnet_client_registry_size on any committee server."
-                .advises(CLIENTS_ABSENT, "zipnet_client_registry_size")
-                .advises(CLIENTS_ABSENT, "start clients");
+                .advises("clients-absent", "zipnet_client_registry_size")
+                .advises("clients-absent", "start clients");
     }
 
     @Test
@@ -38,8 +35,8 @@ class RunbookWorkTest {
         Case.of(3)
                 .fires("participants-zero", "clients-missing")
                 .ranking()
-                .begins(CLIENTS_ABSENT, VERY_LIKELY)
-                .knows(CLIENTS_ABSENT, "rounds open and close with nobody in them");
+                .begins("clients-absent", VERY_LIKELY)
+                .knows("clients-absent", "rounds are finalized without participants");
     }
 
     @Test
@@ -50,7 +47,7 @@ class RunbookWorkTest {
                 .fires("round-stall")
                 .ranking()
                 .isUnknown()
-                .advises(Cause.UNKNOWN, "'Stuck rounds'");
+                .advises(Cause.UNKNOWN, "see round-stall in the runbook");
     }
 
     @Test
@@ -63,7 +60,7 @@ class RunbookWorkTest {
                 .fires("round-stall", "participants-zero")
                 .ranking()
                 .begins(MEMBER_STOPPED, VERY_LIKELY, "m3")
-                .doesNotName(CLIENTS_ABSENT);
+                .doesNotName("clients-absent");
     }
 
     /** After a restart of everybody the registry fills again within one gossip cycle. */
@@ -74,8 +71,8 @@ class RunbookWorkTest {
                 .restarts("m1", "m2", "m3")
                 .passes(5)
                 .fires("round-stall");
-        back.ranking().goesOnOrBegins(CLIENTS_ABSENT, POSSIBLE);
-        back.passes(40).ranking().begins(CLIENTS_ABSENT, LIKELY);
+        back.ranking().goesOnOrBegins("clients-absent", POSSIBLE);
+        back.passes(40).ranking().begins("clients-absent", LIKELY);
     }
 
     @Test
@@ -88,7 +85,7 @@ class RunbookWorkTest {
                 .fires("round-stall")
                 .ranking()
                 .begins(MEMBER_RESTARTED, LIKELY, "m2")
-                .doesNotName(CLIENTS_ABSENT);
+                .doesNotName("clients-absent");
     }
 
     /** The leader opens the rounds. */
@@ -100,13 +97,13 @@ class RunbookWorkTest {
                 .passes(70)
                 .fires("round-stall")
                 .ranking()
-                .begins(CLIENTS_ABSENT, LIKELY)
-                .knows(CLIENTS_ABSENT, "the client registry holds 0");
+                .begins("clients-absent", LIKELY)
+                .knows("clients-absent", "the client registry holds 0");
     }
 
     @Test
     void aCommitteeThatLacksABondIsNotBlamedOnItsClients() {
-        Case.of(3).lacks("m1->m2").fires("round-stall").passes(5).ranking().doesNotName(CLIENTS_ABSENT);
+        Case.of(3).lacks("m1->m2").fires("round-stall").passes(5).ranking().doesNotName("clients-absent");
     }
 
     @Test
@@ -114,8 +111,8 @@ class RunbookWorkTest {
         Case.of(3)
                 .fires("round-stall")
                 .ranking()
-                .begins(CLIENTS_ABSENT, POSSIBLE)
-                .doesNotKnow(CLIENTS_ABSENT, "how many clients are registered");
+                .begins("clients-absent", POSSIBLE)
+                .doesNotKnow("clients-absent", "how many clients are registered");
     }
 
     // "Client bundles have not replicated to the committee. Clients have connected but their bundles haven't landed in
@@ -127,10 +124,10 @@ class RunbookWorkTest {
                 .passes(100)
                 .fires("clients-missing")
                 .ranking()
-                .begins(CLIENTS_ABSENT, POSSIBLE)
-                .doesNotKnow(CLIENTS_ABSENT, "whether the clients are needed that have not registered")
+                .begins("clients-absent", POSSIBLE)
+                .doesNotKnow("clients-absent", "whether rounds need the unregistered clients")
                 // "ensure the aggregator is reachable from every client"
-                .advises(CLIENTS_ABSENT, "check that they reach the aggregator");
+                .advises("clients-absent", "check that they reach the aggregator");
     }
 
     /** Nobody knows why; who opens the rounds, or else who leads, has most to tell. */
@@ -142,8 +139,8 @@ class RunbookWorkTest {
         stalled.fires("round-stall", null, Severity.PAGE, Map.of("opened_by", "m3"))
                 .ranking()
                 .isUnknown()
-                .advises(Cause.UNKNOWN, "read the log of m3");
-        stalled.fires("round-stall").ranking().isUnknown().advises(Cause.UNKNOWN, "read the log of m1");
+                .advises(Cause.UNKNOWN, "search the log of m3");
+        stalled.fires("round-stall").ranking().isUnknown().advises(Cause.UNKNOWN, "search the log of m1");
     }
 
     // "One or more server bundles missing from ServerRegistry. A committee server failed to self-publish."
@@ -155,7 +152,7 @@ class RunbookWorkTest {
                 .fires("server-registry-incomplete")
                 .ranking()
                 .isUnknown()
-                .advises(Cause.UNKNOWN, "Stuck rounds: server bundles missing");
+                .advises(Cause.UNKNOWN, "server-registry-incomplete");
     }
 
     @Test
@@ -181,7 +178,7 @@ class RunbookWorkTest {
                 .fires("leader-absent")
                 .ranking()
                 .begins(NETWORK_PARTITION, VERY_LIKELY)
-                .knows(NETWORK_PARTITION, "no member leads");
+                .knows(NETWORK_PARTITION, "there is no leader");
     }
 
     @Test
@@ -194,27 +191,27 @@ class RunbookWorkTest {
         Case.of(3)
                 .fires("fsync-slow", "m2", Severity.WARNING, Map.of("seconds", 0.4))
                 .ranking()
-                .begins(DISK_SLOW, LIKELY, "m2")
-                .knows(DISK_SLOW, "m2: fsync-slow since 2026-05-01T12:00:30Z, seconds 0.4")
-                .advises(DISK_SLOW, "iostat");
+                .begins("disk-slow", LIKELY, "m2")
+                .knows("disk-slow", "fsync-slow on m2 since 2026-05-01T12:00:30Z (seconds 0.4)")
+                .advises("disk-slow", "iostat");
     }
 
     @Test
-    void aFullDatabaseHasNoCauseOfTheRunbookButARemedy() {
-        Case.of(3)
+    void aFullDatabaseIsItsOwnCause() {
+        Case.of("etcd", 3)
                 .fires("database-full", "m2", Severity.CRITICAL, Map.of("value", 1))
                 .ranking()
-                .isUnknown()
-                .advises(Cause.UNKNOWN, "etcdctl compact")
-                .advises(Cause.UNKNOWN, "defrag --cluster")
-                .advises(Cause.UNKNOWN, "etcdctl alarm disarm")
-                .advises(Cause.UNKNOWN, "--quota-backend-bytes");
+                .begins("database-full", VERY_LIKELY, "m2")
+                .advises("database-full", "compact --physical")
+                .advises("database-full", "defrag --cluster")
+                .advises("database-full", "etcdctl alarm disarm")
+                .advises("database-full", "--quota-backend-bytes");
     }
 
     /** That somebody else is down, or that the disk is slow with all the writing, is not what has to be seen to first. */
     @Test
     void aFullDatabaseKeepsItsRemedyWhateverElseIsWrong() {
-        Case.of(3)
+        Case.of("etcd", 3)
                 .refuses("m3")
                 .bonds(1, "m1", "m2")
                 .passes(10)
@@ -222,14 +219,14 @@ class RunbookWorkTest {
                 .fires("backend-commit-slow", "m2", Severity.WARNING, Map.of("seconds", 0.4))
                 .fires("database-full", "m2", Severity.CRITICAL, Map.of("value", 1))
                 .ranking()
-                .begins(Cause.UNKNOWN, POSSIBLE)
-                .advises(Cause.UNKNOWN, "etcdctl alarm disarm")
+                .begins("database-full", VERY_LIKELY, "m2")
+                .advises("database-full", "etcdctl alarm disarm")
                 .goesOnOrBegins(Cause.MEMBER_STOPPED, VERY_LIKELY);
     }
 
     @Test
     void lostDataStandBeforeAnOlderWarningWithTheirFigures() {
-        Case.of(3)
+        Case.of("etcd", 3)
                 .refuses("m3")
                 .bonds(1, "m1", "m2")
                 .passes(10)
@@ -237,24 +234,24 @@ class RunbookWorkTest {
                 .passes(10)
                 .fires("history-lost", null, Severity.WARNING, Map.of("leader", "m1", "commit_index_before", 311))
                 .ranking()
-                .begins(Cause.UNKNOWN, POSSIBLE)
-                .knows(Cause.UNKNOWN, "commit index before 311")
-                .advises(Cause.UNKNOWN, "--data-dir")
+                .begins("history-lost", VERY_LIKELY)
+                .knows("history-lost", "commit index before 311")
+                .advises("history-lost", "--data-dir")
                 .goesOnOrBegins(Cause.MEMBER_STOPPED, VERY_LIKELY);
     }
 
     @Test
     void aDatabaseThatNearsItsQuotaHasTheSameRemedy() {
-        Case.of(3)
+        Case.of("etcd", 3)
                 .fires("database-quota-low", "m2", Severity.PAGE, Map.of("value", 0.97))
                 .ranking()
-                .isUnknown()
-                .advises(Cause.UNKNOWN, "defrag --cluster");
+                .begins("database-quota-low", VERY_LIKELY, "m2")
+                .advises("database-quota-low", "defrag --cluster");
     }
 
     @Test
     void aDiskWithinItsLimitsIsNotSlow() {
-        Case.of(3).calms("fsync-slow", "m2").fires("leader-churn").ranking().doesNotName(DISK_SLOW, NETWORK_SLOW);
+        Case.of(3).calms("fsync-slow", "m2").fires("leader-churn").ranking().doesNotName("disk-slow", "network-slow");
     }
 
     @Test
@@ -263,15 +260,15 @@ class RunbookWorkTest {
                 .firesFor("m1", "peer-round-trip-slow")
                 .fires("leader-churn")
                 .ranking()
-                .begins(NETWORK_SLOW, LIKELY, "m1")
-                .doesNotName(DISK_SLOW)
-                .advises(NETWORK_SLOW, "mtr");
+                .begins("network-slow", LIKELY, "m1")
+                .doesNotName("disk-slow")
+                .advises("network-slow", "mtr");
     }
 
     // "When to escalate: Unknown log messages containing committed or reverted …"
     @Test
-    void whatIsToBeEscalatedHasNoCauseOfItsOwn() {
-        Case.of(3).logsAreRead().fires("escalation").ranking().isUnknown().advises(Cause.UNKNOWN, "When to escalate");
+    void anEscalationIsItsOwnCause() {
+        Case.of(3).logsAreRead().fires("escalation").ranking().begins("escalation", LIKELY);
     }
 
     @Test
@@ -286,8 +283,8 @@ class RunbookWorkTest {
                 .begins("participants-zero")
                 .begins("clients-missing")
                 .ranking()
-                .begins(DISK_SLOW, LIKELY, "m1")
-                .goesOn(CLIENTS_ABSENT, VERY_LIKELY);
+                .begins("disk-slow", LIKELY, "m1")
+                .goesOn("clients-absent", VERY_LIKELY);
     }
 
     @Test
@@ -296,8 +293,8 @@ class RunbookWorkTest {
                 .firesFor("m1", "attestation-expiring")
                 .begins("clients-missing")
                 .ranking()
-                .begins(Cause.UNKNOWN, POSSIBLE)
-                .advises(Cause.UNKNOWN, "restart m1, which fetches a new quote")
-                .goesOn(CLIENTS_ABSENT, POSSIBLE);
+                .begins("attestation-expiring", LIKELY, "m1")
+                .advises("attestation-expiring", "restart m1 on 127.0.0.1, which fetches a new quote")
+                .doesNotName("clients-absent");
     }
 }

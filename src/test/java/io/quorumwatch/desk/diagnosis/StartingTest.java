@@ -27,7 +27,9 @@ class StartingTest {
         startsAgain(61)
                 .ranking()
                 .begins(MEMBER_FROZEN, POSSIBLE, "m2")
-                .doesNotKnow(MEMBER_FROZEN, "whether m2 still starts: m2 has not answered since its port last refused");
+                .doesNotKnow(
+                        MEMBER_FROZEN,
+                        "whether m2 is still starting: m2 has not responded since its port last refused");
     }
 
     /** {@code m2} is gone for ten seconds, and then takes connections for so long without an answer. */
@@ -110,9 +112,8 @@ class StartingTest {
                     .ranking()
                     .begins(MEMBER_FROZEN, POSSIBLE, "m3")
                     .goesOn(MEMBER_NEVER_JOINED, POSSIBLE, "m3")
-                    .doesNotKnow(
-                            MEMBER_NEVER_JOINED, "whether m3, which takes connections, was in the committee before")
-                    .advises(MEMBER_NEVER_JOINED, "if it does not run, start m3");
+                    .doesNotKnow(MEMBER_NEVER_JOINED, "whether m3, which accepts connections, had joined earlier")
+                    .advises(MEMBER_NEVER_JOINED, "if it is not running, start m3");
         }
     }
 
@@ -139,7 +140,7 @@ class StartingTest {
         startedBefore(3, 6, 12)
                 .ranking()
                 .begins(MEMBER_NEVER_JOINED, VERY_LIKELY, "m3")
-                .knows(MEMBER_NEVER_JOINED, "the committee was seen to begin without m3")
+                .knows(MEMBER_NEVER_JOINED, "the committee started without m3")
                 .goesOn(MEMBER_STOPPED, LIKELY, "m3");
     }
 
@@ -163,7 +164,7 @@ class StartingTest {
                 .firesFor("m3", "member-down")
                 .ranking()
                 .begins(MEMBER_STOPPED, LIKELY, "m3")
-                .countsAgainst(MEMBER_NEVER_JOINED, "was not seen to begin without m3");
+                .countsAgainst(MEMBER_NEVER_JOINED, "was not seen starting without m3");
     }
 
     /** {@code m1} and {@code m2} began so many seconds before the watch, and have committed so many entries. */
@@ -221,7 +222,7 @@ class StartingTest {
                 .passes(1)
                 .ranking()
                 .goesOnOrBegins(MEMBER_STOPPED, POSSIBLE)
-                .doesNotKnow(MEMBER_STOPPED, "its port refuses connections, but peers show bonds to it");
+                .doesNotKnow(MEMBER_STOPPED, "its port refuses connections, but peers report bonds to it");
         startedBefore(3600, 6, 12).link("m1", "m3", true).passes(1).ranking().begins(MEMBER_STOPPED, LIKELY, "m3");
     }
 }

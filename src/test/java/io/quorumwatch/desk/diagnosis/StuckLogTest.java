@@ -36,8 +36,10 @@ class StuckLogTest {
                 .fires("leader-multiple")
                 .ranking()
                 .begins(MEMBER_FROZEN, LIKELY, "m1")
-                .knows(MEMBER_FROZEN, "m1 answers while its log has stood still since 2026-05-01T12:00:35Z")
-                .advises(MEMBER_FROZEN, "D waits for a disk");
+                .knows(
+                        MEMBER_FROZEN,
+                        "m1 responds, but its committed index has not advanced since 2026-05-01T12:00:35Z")
+                .advises(MEMBER_FROZEN, "D is waiting for disk");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quorumwatch.desk.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
 import java.util.Map;
 import java.util.Objects;
@@ -10,11 +11,16 @@ import org.junit.jupiter.api.Test;
 /** A restart that is advised at the wrong time loses data. */
 class UnstoredDataTest {
 
-    private final Case cluster = Case.of(3);
+    private final Case cluster = Case.of("netsy", 3);
 
     private String step() {
         var unused = cluster.ledger.review(cluster.now());
-        return Objects.requireNonNull(cluster.ledger.open()).firstCause().next();
+        Incident open = Objects.requireNonNull(cluster.ledger.open());
+        return open.causeOf(open.conditions().stream()
+                        .filter(each -> "m1".equals(each.subject()))
+                        .findFirst()
+                        .orElseThrow())
+                .next();
     }
 
     private void storageIsAway() {
@@ -28,7 +34,9 @@ class UnstoredDataTest {
 
         storageIsAway();
 
-        assertThat(step()).doesNotContain("restart m1").contains("do not restart it before what it holds is stored");
+        assertThat(step())
+                .doesNotContain("restart m1")
+                .contains("Do not restart it until its records are in object storage");
     }
 
     @Test
@@ -37,11 +45,11 @@ class UnstoredDataTest {
         assertThat(step()).contains("restart m1").doesNotContain("object storage");
 
         storageIsAway();
-        assertThat(step()).startsWith("restart nobody before object storage has what the Primary holds; ");
+        assertThat(step()).startsWith("Do not restart any node until object storage has the Primary's records. ");
         cluster.passes(5);
-        assertThat(step()).containsOnlyOnce("restart nobody");
+        assertThat(step()).containsOnlyOnce("Do not restart any node");
 
         cluster.calms("object-storage-behind", null);
-        assertThat(step()).doesNotContain("restart nobody");
+        assertThat(step()).doesNotContain("Do not restart any node");
     }
 }

@@ -78,7 +78,7 @@ class IncidentLedgerTest {
         Incident opened = stopsM2();
         assertThat(causes(opened)).startsWith("member-stopped");
         committee.isSilent("m2").passes(8);
-        assertThat(review()).isNull();
+        assertThat(news().firstCause().next()).startsWith("m2 is still not responding");
         assertThat(causes(Objects.requireNonNull(committee.ledger.open()))).startsWith("member-stopped");
         committee.passes(60);
         assertThat(review()).as("what is merely possible").isNull();
@@ -98,7 +98,7 @@ class IncidentLedgerTest {
 
         committee.isSilent("m2").passes(1);
         assertThat(due()).as("it fails otherwise").isTrue();
-        assertThat(review()).as("it may only start").isNull();
+        assertThat(causes(news())).as("it may only start").containsExactly("member-stopped");
         committee.restarts("m2").passes(1);
         assertThat(due()).as("it answers").isTrue();
         assertThat(review()).isNotNull();
@@ -280,10 +280,8 @@ class IncidentLedgerTest {
         committee.isSilent("m2").passes(5).firesFor("m2", "member-down").fires("quorum-margin");
         assertThat(causes(news())).startsWith("member-frozen");
         committee.answers("m2").beginsFor("m3", "peer-round-trip-slow").passes(1);
-        assertThat(review()).isNull();
-        assertThat(causes(Objects.requireNonNull(committee.ledger.open())))
-                .startsWith("member-frozen")
-                .doesNotContain("network-slow");
+        assertThat(news().firstCause().recovered()).isTrue();
+        assertThat(causes(Objects.requireNonNull(committee.ledger.open()))).startsWith("member-frozen");
         committee.calms("quorum-margin", null).calms("member-down", "m2");
         Incident resolved = news();
         assertThat(resolved.state()).isEqualTo(IncidentState.RESOLVED);
@@ -320,7 +318,7 @@ class IncidentLedgerTest {
     void somethingElseThatGoesWrongWhileThingsCalmDownIsNotBlamedOnTheOldCause() {
         assertThat(stopsM2().firstCause().cause()).isEqualTo("member-stopped");
         committee.joins(2, "m2").bonds(2, "m1", "m3").passes(5).fires("escalation");
-        assertThat(causes(news())).containsExactly("unknown", "member-stopped");
+        assertThat(causes(news())).containsExactly("escalation", "member-stopped");
     }
 
     @Test
@@ -334,7 +332,7 @@ class IncidentLedgerTest {
         assertThat(causes(news())).startsWith("member-stopped");
 
         committee.joins(0, "m2", "m3").passes(1).parts("[1, 1, 1]");
-        assertThat(causes(news())).startsWith("network-partition");
+        assertThat(causes(news())).startsWith("member-stopped");
         committee.bonds(2, "m1", "m2", "m3").passes(1).calms("partition", null).fires("quorum-lost");
         assertThat(causes(news())).startsWith("member-stopped");
 
@@ -562,23 +560,17 @@ class IncidentLedgerTest {
     @Test
     void whatIsOverAsksForNothingToBeDoneAboutIt() {
         Incident opened = stopsM2();
-        assertThat(opened.causes().get(0).next()).doesNotContain("nothing at once");
+        assertThat(opened.causes().get(0).next()).doesNotContain("Wait for the remaining conditions");
         committee.answers("m2").passes(1);
 
-        Incident healing = reviewed();
+        Incident healing = news();
 
         assertThat(healing.causes().get(0).cause()).isEqualTo("member-stopped");
-        assertThat(healing.causes().get(0).next()).contains("nothing at once");
-        assertThat(healing.causes().get(0).against()).contains("m2: its port does not refuse connections");
+        assertThat(healing.causes().get(0).next()).contains("Wait for the remaining conditions");
+        assertThat(healing.causes().get(0).against()).contains("m2: its port no longer refuses connections");
 
         committee.refuses("m2").passes(1);
-        assertThat(reviewed().causes().get(0).next()).doesNotContain("nothing at once");
-    }
-
-    /** The open incident as it stands now; that its evidence has moved is no news. */
-    private Incident reviewed() {
-        assertThat(review()).isNull();
-        return Objects.requireNonNull(committee.ledger.open());
+        assertThat(news().causes().get(0).next()).doesNotContain("Wait for the remaining conditions");
     }
 
     /** The pages show how many clients there are no more than before; there is something that was found. */

@@ -1,9 +1,14 @@
-package io.quorumwatch.desk.diagnosis;
+package io.quorumwatch.profile.mosaik;
 
 import static io.quorumwatch.desk.evidence.Fact.time;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Cause;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -12,18 +17,14 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One member is expelled by all others while it lives: its ticket has expired, clocks differ, its image is another, or it is in
  * another group. The library refuses them all with the same words (facts/mosaik.md 6), so they are told apart as far as the evidence goes.
  */
-final class TrustDiagnosis implements Diagnosis {
+public final class TicketDiagnosis implements Diagnosis {
 
     /** A ticket that ran out matters for as long as nobody renews it; so does what a log said about an image or a clock. */
     private static final Duration TICKET = Duration.ofHours(1);
@@ -36,22 +37,56 @@ final class TrustDiagnosis implements Diagnosis {
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (MemberCase member : file.committee()) {
             Expulsion expulsion = Expulsion.of(file, member, now);
-            if (file.judgesTickets()) {
+            if (hasTickets(file)) {
                 hypotheses.add(expired(member, expulsion, now));
                 hypotheses.add(skewed(member, expulsion, now));
                 hypotheses.add(otherImage(member, expulsion, now));
                 hypotheses.add(refused(member, expulsion));
             }
-            hypotheses.add(
-                    file.listsItsMembers()
-                            ? OwnCluster.of(file, member, now)
-                            : otherGroup(file, member, expulsion, now));
-        }
-        String configured = file.plan().cluster().parameters().text("group");
-        if (configured != null) {
-            hypotheses.add(outdatedGroup(file, configured));
+            hypotheses.add(wrongSecret(member, expulsion, now));
         }
         return hypotheses;
+    }
+
+    @Override
+    public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
+        boolean network =
+                other.cause().equals(Cause.NETWORK_PARTITION) || other.cause().equals(Cause.LINK_CUT);
+        return network ? List.of(anyRefused(file, now)) : List.of();
+    }
+
+    private static boolean hasTickets(CaseFile file) {
+        return file.plan().timing(Condition.ATTESTATION_REFUSED) != null
+                || file.plan().timing(Condition.ATTESTATION_EXPIRING) != null;
+    }
+
+    /**
+     * Where a member is refused, it is alone because the others do not want it, and not because of the network. That may part the others
+     * all the same.
+     */
+    private static Fact anyRefused(CaseFile file, Instant now) {
+        List<String> names = file.committee().stream()
+                .filter(member -> member.refusals().stand(now) || ranOut(member, now))
+                .filter(member -> member.membership().noBondsSince() != null)
+                .map(MemberCase::name)
+                .toList();
+        boolean hidden = hasTickets(file)
+                && (!file.anyLogFollowed()
+                        || file.committee().stream()
+                                .filter(member -> member.membership().noBondsSince() != null)
+                                .map(member -> Expulsion.of(file, member, now))
+                                .anyMatch(expulsion -> expulsion.refused().truth() == Truth.UNKNOWN));
+        return Fact.of(
+                Truth.seen(
+                        !hidden || !names.isEmpty(),
+                        !names.isEmpty() && file.shape().partsWithout(names) < 2),
+                () -> "the others refuse " + Fact.list(names) + " as unauthorized, or its ticket expired",
+                () -> names.isEmpty()
+                        ? "no member is refused"
+                        : "members other than " + Fact.list(names) + " are also partitioned",
+                () -> "whether any member is refused as unauthorized ("
+                        + (file.anyLogFollowed() ? "the logs that are read would not show it" : "no log is read")
+                        + ")");
     }
 
     /** Whether the member's ticket has run out by our own clock, as its page says. */
@@ -81,19 +116,19 @@ final class TrustDiagnosis implements Diagnosis {
         Instant when = ranOut ? ends : ticket == null ? quote : ticket;
         Fact over = Fact.of(
                 truth,
-                () -> "the ticket of " + member.name() + " ran out at " + time(when),
-                () -> "the ticket of " + member.name() + " ends later, at " + time(ends),
-                () -> "when the ticket of " + member.name() + " ends (peers log it at DEBUG only)");
+                () -> "the ticket of " + member.name() + " expired at " + time(when),
+                () -> "the ticket of " + member.name() + " is valid until " + time(ends),
+                () -> "when the ticket of " + member.name() + " expires (peers log it at DEBUG only)");
         // Who is alone from the moment on at which its ticket ran out needs no log to be understood.
         boolean plain =
                 ranOut && expulsion.alone().isTrue() && expulsion.refused().truth() == Truth.UNKNOWN;
         return new Hypothesis(
-                Cause.ATTESTATION_EXPIRED,
+                "attestation-expired",
                 member.name(),
                 plain ? List.of(over, expulsion.alone()) : List.of(expulsion.refused(), over),
                 List.of(expulsion.alone()),
                 List.of(),
-                () -> Remedies.expiredTicket(member.member()));
+                () -> Step.of("attestation-expired", member));
     }
 
     private static boolean saidExpired(MemberCase member, Instant now) {
@@ -109,39 +144,40 @@ final class TrustDiagnosis implements Diagnosis {
         Fact off = Fact.of(
                 said || tooEarly ? Truth.TRUE : ranOut(member, now) ? Truth.FALSE : Truth.UNKNOWN,
                 () -> said
-                        ? "a log tells of a clock that is off"
-                        : "peers hold the ticket of " + member.name() + " for expired, by our clock it is not",
-                () -> "by our clock the ticket has run out, too",
+                        ? "a log reports clock skew"
+                        : "peers reject the ticket of " + member.name()
+                                + " as expired, but it is valid by the agent's clock",
+                () -> "the ticket has also expired by the agent's clock",
                 () -> "whether the clocks of " + member.name() + " and its peers agree");
         return new Hypothesis(
-                Cause.CLOCK_SKEW,
+                "clock-skew",
                 member.name(),
                 List.of(expulsion.refused(), off),
                 List.of(expulsion.alone()),
                 List.of(),
-                () -> Remedies.clock(member.member()));
+                () -> Step.of("clock-skew", member));
     }
 
     private static Hypothesis otherImage(MemberCase member, Expulsion expulsion, Instant now) {
         boolean said = member.saidSincePeace(EventKind.IMAGE_REFUSED, now, TICKET);
         Fact other = Fact.of(
                 said ? Truth.TRUE : ranOut(member, now) || saidExpired(member, now) ? Truth.FALSE : Truth.UNKNOWN,
-                () -> "a log says that the measurements of " + member.name() + " do not match",
+                () -> "a log shows that the measurements of " + member.name() + " do not match",
                 () -> "its ticket was refused as expired",
                 () -> "whether the image of " + member.name()
-                        + " is the committee's (no line tells it from an expired ticket)");
+                        + " matches the committee's (the logs do not distinguish this from an expired ticket)");
         return new Hypothesis(
-                Cause.IMAGE_MISMATCH,
+                "image-mismatch",
                 member.name(),
                 List.of(expulsion.refused(), other),
                 List.of(expulsion.alone()),
                 List.of(),
-                () -> Remedies.image(member.member()));
+                () -> Step.of("image-mismatch", member));
     }
 
     private static Hypothesis refused(MemberCase member, Expulsion expulsion) {
         return new Hypothesis(
-                Cause.ATTESTATION_REFUSED,
+                "attestation-refused",
                 member.name(),
                 expulsion.required(),
                 expulsion.refused().truth() == Truth.UNKNOWN
@@ -152,76 +188,21 @@ final class TrustDiagnosis implements Diagnosis {
                                         + member.refusals().attempts() + " times",
                                 () -> member.name() + " was refused no more than once")),
                 List.of(),
-                () -> Remedies.refusal(member.member()));
+                () -> Step.of("attestation-refused", member));
     }
 
-    /** Its page names another group than its peers', or its peers say that it does not know the group's secret. */
-    private static Hypothesis otherGroup(CaseFile file, MemberCase member, Expulsion expulsion, Instant now) {
-        String ours = label(member);
-        String theirs = common(file, member);
-        boolean both = ours != null && theirs != null;
-        Fact differs = Fact.of(
-                Truth.seen(both, both && !Objects.equals(ours, theirs)),
-                () -> member.name() + " is in " + ours + ", the others are in " + theirs,
-                () -> member.name() + " is in the same group and network as the others",
-                () -> "the group of " + member.name());
-        boolean said = member.saidSincePeace(EventKind.SECRET_REFUSED, now, TICKET);
+    private static Hypothesis wrongSecret(MemberCase member, Expulsion expulsion, Instant now) {
         Fact secret = Fact.of(
-                said,
+                member.saidSincePeace(EventKind.SECRET_REFUSED, now, TICKET),
                 () -> "peers refused its group secret at "
                         + time(member.events().last(EventKind.SECRET_REFUSED)),
-                () -> "no log says that its group secret was refused");
+                () -> "no log shows that its group secret was refused");
         return new Hypothesis(
                 Cause.WRONG_GROUP,
                 member.name(),
-                said && !differs.isTrue() ? List.of(secret) : List.of(differs),
-                said && !differs.isTrue() ? List.of(expulsion.alone()) : List.of(secret),
+                List.of(secret),
+                List.of(expulsion.alone()),
                 List.of(),
-                () -> Remedies.group(member.member()));
-    }
-
-    /** All are together in a group that the configuration does not know: it is the configuration that is wrong. */
-    private static Hypothesis outdatedGroup(CaseFile file, String configured) {
-        List<String> shown = file.committee().stream()
-                .filter(MemberCase::answers)
-                .map(MemberCase::group)
-                .filter(Objects::nonNull)
-                .toList();
-        boolean together = shown.size() >= file.plan().terms().majority()
-                && Set.copyOf(shown).size() == 1;
-        boolean elsewhere = together && !shown.get(0).equals(configured);
-        return new Hypothesis(
-                Cause.WRONG_GROUP,
-                null,
-                List.of(Fact.of(
-                        Truth.seen(!shown.isEmpty(), elsewhere),
-                        () -> "the members are in group " + shown.get(0) + ", and the configuration says " + configured,
-                        () -> "the members are in the group that is configured",
-                        () -> "which group the members are in")),
-                List.of(),
-                List.of(),
-                () -> "take 'group: " + configured + "' out of the parameters of "
-                        + file.plan().watched() + ", so that the group is learned, or correct it");
-    }
-
-    private static @Nullable String label(MemberCase member) {
-        if (!member.answers() || member.group() == null) {
-            return null;
-        }
-        return (member.network() == null ? "" : "network " + member.network() + " ") + "group " + member.group();
-    }
-
-    /** What all others say that say anything; null when they disagree or there are fewer than two. */
-    private static @Nullable String common(CaseFile file, MemberCase except) {
-        Map<String, Integer> labels = new HashMap<>();
-        for (MemberCase other : file.committee()) {
-            String label = other == except ? null : label(other);
-            if (label != null) {
-                labels.merge(label, 1, Integer::sum);
-            }
-        }
-        return labels.size() == 1 && labels.values().iterator().next() >= 2
-                ? labels.keySet().iterator().next()
-                : null;
+                () -> Step.of(Cause.WRONG_GROUP, member));
     }
 }

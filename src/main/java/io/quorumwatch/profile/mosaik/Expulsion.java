@@ -1,8 +1,9 @@
-package io.quorumwatch.desk.diagnosis;
+package io.quorumwatch.profile.mosaik;
 
 import static io.quorumwatch.desk.evidence.Fact.time;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.desk.diagnosis.ProcessFacts;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -27,17 +28,19 @@ record Expulsion(Fact refused, Fact alone) {
         Fact refused = Fact.of(
                 refused(file, member, now),
                 () -> member.name() + " is refused as unauthorized by " + refusers(member),
-                () -> "no log says that " + member.name() + " is refused",
+                () -> "no log shows that " + member.name() + " is refused",
                 () -> "whether " + member.name() + " is refused as unauthorized ("
-                        + (file.anyLogFollowed() ? "no log that is read would tell" : "no log is read") + ")");
+                        + (file.anyLogFollowed() ? "the logs that are read would not show it" : "no log is read")
+                        + ")");
         double bonds = member.signal(Signal.BONDS);
         // Where nobody else runs there is nobody to expel it, and no bond to be had.
-        boolean last = file.committee().stream().allMatch(peer -> peer == member || ProcessFacts.isGone(file, peer));
+        boolean last =
+                file.committee().stream().allMatch(peer -> peer.equals(member) || ProcessFacts.isGone(file, peer));
         Fact alone = Fact.of(
                 Truth.seen(!Double.isNaN(bonds), bonds == 0 && !last),
-                () -> member.name() + " lives and has had no bond since "
+                () -> member.name() + " is running and has had no bond since "
                         + time(member.membership().noBondsSince()),
-                () -> last ? "no other member runs" : member.name() + " has bonds",
+                () -> last ? "no other member is running" : member.name() + " has bonds",
                 () -> "how many bonds " + member.name() + " has");
         return new Expulsion(refused, alone);
     }
@@ -52,7 +55,7 @@ record Expulsion(Fact refused, Fact alone) {
         }
         boolean itself = member.log().readSince(since) && !now.isBefore(since.plus(TRIES_AGAIN));
         boolean judges = file.committee().stream()
-                .anyMatch(peer -> peer != member
+                .anyMatch(peer -> !peer.equals(member)
                         && peer.log().readSince(since)
                         && peer.log().tellsOfBonds());
         return itself || judges ? Truth.FALSE : Truth.UNKNOWN;

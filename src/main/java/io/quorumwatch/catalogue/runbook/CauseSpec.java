@@ -1,0 +1,44 @@
+package io.quorumwatch.catalogue.runbook;
+
+import io.quorumwatch.bus.Likelihood;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A possible cause of an incident.
+ *
+ * @param key its name in the API, alerts and the runbook
+ * @param summary what is true when it is the cause
+ * @param when conditions that prove it; empty if only a Java diagnosis finds it
+ * @param explains conditions that it can produce, including {@code when}
+ * @param likelihood how well a firing {@code when} condition supports it
+ * @param clusterWide whether it has no subject, even if its condition has one
+ * @param dataAtRisk whether its conditions rank first among equally severe ones and ignore maintenance windows
+ * @param replaces the cause that it stands in for on members of {@code role}
+ * @param logEvents log events whose latest line is listed as evidence
+ */
+public record CauseSpec(
+        String key,
+        String summary,
+        Set<String> when,
+        Set<String> explains,
+        Likelihood likelihood,
+        boolean clusterWide,
+        boolean dataAtRisk,
+        @Nullable String replaces,
+        @Nullable String role,
+        List<String> logEvents) {
+
+    public CauseSpec {
+        logEvents = List.copyOf(logEvents);
+        when = Set.copyOf(when);
+        explains = Set.copyOf(explains);
+    }
+
+    /** A cause with default settings that explains nothing yet. */
+    static CauseSpec named(String key, String summary) {
+        return new CauseSpec(
+                key, summary, Set.of(), Set.of(), Likelihood.VERY_LIKELY, false, false, null, null, List.of());
+    }
+}

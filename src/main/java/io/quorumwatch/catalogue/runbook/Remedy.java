@@ -1,0 +1,25 @@
+package io.quorumwatch.catalogue.runbook;
+
+import java.util.List;
+
+/**
+ * One alternative of a next step. A destructive step cannot be declared without a precondition and a backup.
+ *
+ * @param requires preconditions that must all be observed
+ * @param unless preconditions of which none may be observed
+ * @param template the text; for a destructive step it starts with the backup
+ */
+public record Remedy(List<String> requires, List<String> unless, String template, boolean destructive) {
+
+    /** Precondition: a majority of the voters, not counting this member, is healthy and holds the data. */
+    public static final String HEALTHY_MAJORITY = "healthy-majority";
+
+    public Remedy {
+        requires = List.copyOf(requires);
+        unless = List.copyOf(unless);
+    }
+
+    public boolean isConditional() {
+        return !requires.isEmpty() || !unless.isEmpty();
+    }
+}

@@ -1,0 +1,68 @@
+package io.quorumwatch.catalogue.runbook;
+
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ProfileNode;
+import java.util.List;
+
+/** Parses one remedy: a text, or a list of alternatives of which the first that applies is used. */
+final class RemedyParser {
+
+    private final Catalogue catalogue;
+
+    RemedyParser(Catalogue catalogue) {
+        this.catalogue = catalogue;
+    }
+
+    List<Remedy> parse(String key, ProfileNode node) {
+        List<Remedy> alternatives =
+                node.nonEmpty().items().stream().map(this::alternative).toList();
+        boolean optional =
+                key.equals(Runbook.RESTART_WARNING) || key.endsWith(Runbook.NOTE) || key.endsWith(Runbook.RECOVERED);
+        if (!optional && alternatives.get(alternatives.size() - 1).isConditional()) {
+            throw node.invalid("no default step", "a last alternative without if or unless");
+        }
+        return alternatives;
+    }
+
+    private Remedy alternative(ProfileNode node) {
+        if (!node.isMap()) {
+            return new Remedy(List.of(), List.of(), StepTemplate.read(node, catalogue.declaredLimits()), false);
+        }
+        List<String> requires = preconditions(node.get("if"));
+        List<String> unless = preconditions(node.get("unless"));
+        if (!node.has("destructive") && !node.has("backup")) {
+            node.allowOnly("if", "unless", "step", "backup", "destructive");
+            return new Remedy(requires, unless, StepTemplate.read(node.get("step"), catalogue.declaredLimits()), false);
+        }
+        node.allowOnly("if", "unless", "backup", "destructive");
+        if (requires.stream().allMatch(precondition -> precondition.startsWith("role="))) {
+            throw node.invalid(
+                    "destructive step without an observed precondition",
+                    "an if, such as [" + Remedy.HEALTHY_MAJORITY + "]");
+        }
+        if (!node.has("backup")) {
+            throw node.invalid("destructive step without a backup", "a backup step to run first");
+        }
+        return new Remedy(
+                requires,
+                unless,
+                StepTemplate.read(node.get("backup"), catalogue.declaredLimits()) + " "
+                        + StepTemplate.read(node.get("destructive"), catalogue.declaredLimits()),
+                true);
+    }
+
+    private List<String> preconditions(ProfileNode list) {
+        for (ProfileNode item : list.items()) {
+            String name = item.text();
+            boolean known = name.equals(Remedy.HEALTHY_MAJORITY)
+                    || name.startsWith("role=")
+                    || name.startsWith("detail.")
+                    || catalogue.condition(name.replaceFirst("^member\\.", "")) != null;
+            if (!known) {
+                throw item.invalid("a condition, member.CONDITION, role=ROLE, detail.NAME, detail.NAME=VALUE or "
+                        + Remedy.HEALTHY_MAJORITY);
+            }
+        }
+        return list.texts();
+    }
+}

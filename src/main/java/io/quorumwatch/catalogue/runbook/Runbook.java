@@ -1,0 +1,99 @@
+package io.quorumwatch.catalogue.runbook;
+
+import io.quorumwatch.catalogue.Catalogue;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The causes and remedies of one profile. */
+public final class Runbook {
+
+    /** The remedy that is put before every step that restarts a member. */
+    public static final String RESTART_WARNING = "restart-warning";
+
+    /** Suffix of the remedy that is appended to the leading cause of a firing condition. */
+    public static final String NOTE = ".note";
+
+    /** Suffix of the follow-up for a cause that has ended. */
+    public static final String RECOVERED = ".recovered";
+
+    private final List<CauseSpec> causes;
+    private final Map<String, Integer> positions = new HashMap<>();
+    private final Set<String> explained = new HashSet<>();
+    private final Set<String> dataAtRisk = new HashSet<>();
+    private final Map<String, Set<String>> sharedSymptoms;
+    private final SortedMap<String, List<Remedy>> remedies;
+
+    Runbook(List<CauseSpec> causes, Map<String, Set<String>> sharedSymptoms, Map<String, List<Remedy>> remedies) {
+        this.causes = List.copyOf(causes);
+        this.sharedSymptoms = Map.copyOf(sharedSymptoms);
+        this.remedies = Collections.unmodifiableSortedMap(new TreeMap<>(remedies));
+        for (CauseSpec cause : causes) {
+            positions.put(cause.key(), positions.size());
+            explained.addAll(cause.explains());
+            if (cause.dataAtRisk()) {
+                dataAtRisk.addAll(cause.when());
+            }
+        }
+    }
+
+    /** The runbook of a profile, parsed and validated on first use. */
+    public static Runbook of(Catalogue catalogue) {
+        return catalogue.parsed(Runbook.class, RunbookParser::parse);
+    }
+
+    /** All causes, in the order that breaks ties. */
+    public List<CauseSpec> causes() {
+        return causes;
+    }
+
+    public @Nullable CauseSpec cause(String key) {
+        Integer position = positions.get(key);
+        return position == null ? null : causes.get(position);
+    }
+
+    /** The position of a cause in the tie order; an undeclared one comes last. */
+    public int position(String key) {
+        return positions.getOrDefault(key, causes.size());
+    }
+
+    /** The key under which a cause is reported for a member of this role. */
+    public String causeFor(String key, String role) {
+        for (CauseSpec cause : causes) {
+            if (key.equals(cause.replaces()) && role.equals(cause.role())) {
+                return cause.key();
+            }
+        }
+        return key;
+    }
+
+    /** Whether the condition is its own cause when nothing else explains it: it has a remedy, or no cause could explain it. */
+    public boolean isSelfExplanatory(String condition) {
+        return !explained.contains(condition) || (remedies.containsKey(condition) && !positions.containsKey(condition));
+    }
+
+    public boolean isDataAtRisk(String condition) {
+        return dataAtRisk.contains(condition);
+    }
+
+    /** Whether a fault of one member can produce the condition on another. */
+    public boolean isShared(String condition) {
+        return sharedSymptoms.containsKey(condition);
+    }
+
+    /** Whether a fault of a non-voting member of this role can produce the shared condition. */
+    public boolean isSharedWith(String condition, String role) {
+        return sharedSymptoms.getOrDefault(condition, Set.of()).contains(role);
+    }
+
+    /** The alternatives of each remedy, by cause, condition or {@code KEY.VARIANT}. */
+    public SortedMap<String, List<Remedy>> remedies() {
+        return remedies;
+    }
+}

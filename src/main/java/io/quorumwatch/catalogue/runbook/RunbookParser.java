@@ -1,0 +1,190 @@
+package io.quorumwatch.catalogue.runbook;
+
+import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.CatalogueEntry;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.ProfileNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Merges the generic runbook, the rules of a profile and its runbook sections, base profile first. */
+final class RunbookParser {
+
+    private static final String GENERIC = "generic-runbook.yaml";
+    private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]{0,63}");
+
+    private final Catalogue catalogue;
+    private final RemedyParser remedyParser;
+    private final Set<String> conditions;
+    private final Map<String, Set<String>> groups = new HashMap<>();
+    private final Map<String, Set<String>> groupRoles = new HashMap<>();
+    private final Map<String, CauseSpec> causes = new HashMap<>();
+    private final List<String> order = new ArrayList<>();
+    private final Map<String, List<Remedy>> remedies = new HashMap<>();
+
+    private RunbookParser(Catalogue catalogue) {
+        this.catalogue = catalogue;
+        remedyParser = new RemedyParser(catalogue);
+        conditions = catalogue.conditions().stream().map(ConditionSpec::key).collect(Collectors.toSet());
+    }
+
+    static Runbook parse(Catalogue catalogue) {
+        return new RunbookParser(catalogue).parse();
+    }
+
+    private Runbook parse() {
+        List<ProfileNode> files = new ArrayList<>(List.of(generic()));
+        files.addAll(catalogue.runbook());
+        files.forEach(file -> file.get("symptoms").entries().forEach(this::addGroup));
+        for (ProfileNode file : files) {
+            file.get("causes").entries().forEach(this::addCause);
+            file.get("remedies").entries().forEach(this::addRemedy);
+        }
+        catalogue.conditions().forEach(condition -> addRule(catalogue.entry(condition.key())));
+        files.forEach(file -> file.get("causes").entries().forEach(this::requireRemedy));
+        Map<String, Set<String>> shared = new HashMap<>();
+        groups.forEach((group, members) ->
+                members.forEach(condition -> shared.computeIfAbsent(condition, key -> new HashSet<>())
+                        .addAll(groupRoles.getOrDefault(group, Set.of()))));
+        return new Runbook(order.stream().map(causes::get).toList(), shared, remedies);
+    }
+
+    private static ProfileNode generic() {
+        try (InputStream in = Objects.requireNonNull(RunbookParser.class.getResourceAsStream(GENERIC), GENERIC)) {
+            return ProfileNode.parse(GENERIC, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void addGroup(String name, ProfileNode node) {
+        node.allowOnly("conditions", "roles");
+        Set<String> members = groups.computeIfAbsent(name, key -> new HashSet<>());
+        node.get("conditions").items().forEach(item -> members.add(item.oneOf(conditions, "condition")));
+        groupRoles
+                .computeIfAbsent(name, key -> new HashSet<>())
+                .addAll(node.get("roles").texts());
+    }
+
+    private void addCause(String key, ProfileNode node) {
+        node.allowOnly(
+                "summary",
+                "when",
+                "explains",
+                "scope",
+                "likelihood",
+                "before",
+                "data-at-risk",
+                "replaces",
+                "role",
+                "log-events",
+                "remedy");
+        if (!KEY.matcher(key).matches()) {
+            throw node.invalid("invalid name", "up to 64 lower-case letters, digits and hyphens");
+        }
+        CauseSpec base = causes.get(key);
+        String summary = base == null || node.has("summary")
+                ? StepTemplate.read(node.get("summary"), catalogue.declaredLimits())
+                : base.summary();
+        put(merge(base == null ? CauseSpec.named(key, summary) : base, summary, node));
+        if (node.has("before")) {
+            order.remove(key);
+            order.add(order.indexOf(node.get("before").oneOf(order, "cause")), key);
+        }
+        if (node.has("remedy")) {
+            addRemedy(key, node.get("remedy"));
+        }
+    }
+
+    private CauseSpec merge(CauseSpec base, String summary, ProfileNode node) {
+        Set<String> when = new HashSet<>(base.when());
+        node.get("when").items().forEach(item -> when.add(item.oneOf(conditions, "condition")));
+        Set<String> explains = new HashSet<>(base.explains());
+        explains.addAll(when);
+        for (ProfileNode item : node.get("explains").items()) {
+            Set<String> group = groups.get(item.text());
+            explains.addAll(group != null ? group : Set.of(item.oneOf(conditions, "condition or symptom group")));
+        }
+        boolean replaces = node.has("replaces") || node.has("role");
+        return new CauseSpec(
+                base.key(),
+                summary,
+                when,
+                explains,
+                node.has("likelihood")
+                        ? node.get("likelihood")
+                                .oneOf(Map.of("likely", Likelihood.LIKELY, "very-likely", Likelihood.VERY_LIKELY))
+                        : base.likelihood(),
+                node.has("scope")
+                        ? node.get("scope").oneOf(Map.of("member", false, "cluster", true))
+                        : base.clusterWide(),
+                node.has("data-at-risk") ? node.get("data-at-risk").flag() : base.dataAtRisk(),
+                replaces ? node.get("replaces").oneOf(order, "cause") : base.replaces(),
+                replaces ? node.get("role").text() : base.role(),
+                node.has("log-events") ? node.get("log-events").texts() : base.logEvents());
+    }
+
+    private void addRemedy(String key, ProfileNode node) {
+        Set<String> known = new HashSet<>(conditions);
+        known.addAll(order);
+        known.add(Runbook.RESTART_WARNING);
+        String owner = key.split("\\.", 2)[0];
+        if (!known.contains(owner)) {
+            throw node.unknown("cause or condition", owner, known);
+        }
+        remedies.put(key, remedyParser.parse(key, node));
+    }
+
+    /** A rule that explains other conditions is a cause under its own key. */
+    private void addRule(CatalogueEntry rule) {
+        String key = rule.spec().key();
+        String remedy = rule.remedy();
+        if (remedy != null && (!remedies.containsKey(key) || rule.spec() instanceof Condition)) {
+            remedies.put(key, List.of(new Remedy(List.of(), List.of(), remedy.strip(), false)));
+        }
+        if (!rule.explains().isEmpty()) {
+            CauseSpec base = causes.getOrDefault(key, CauseSpec.named(key, rule.summary()));
+            Set<String> when = new HashSet<>(base.when());
+            when.add(key);
+            Set<String> explains = new HashSet<>(base.explains());
+            explains.add(key);
+            explains.addAll(rule.explains());
+            put(new CauseSpec(
+                    key,
+                    base.summary(),
+                    when,
+                    explains,
+                    base.likelihood(),
+                    base.clusterWide(),
+                    base.dataAtRisk(),
+                    base.replaces(),
+                    base.role(),
+                    base.logEvents()));
+        }
+    }
+
+    private void put(CauseSpec cause) {
+        if (causes.put(cause.key(), cause) == null) {
+            order.add(cause.key());
+        }
+    }
+
+    private void requireRemedy(String key, ProfileNode node) {
+        if (!remedies.containsKey(key)) {
+            throw node.get("remedy").invalid("the next step for this cause");
+        }
+    }
+}

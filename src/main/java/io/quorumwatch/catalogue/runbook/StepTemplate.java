@@ -1,0 +1,148 @@
+package io.quorumwatch.catalogue.runbook;
+
+import io.quorumwatch.catalogue.ConditionText;
+import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.catalogue.ProfileNode;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.DurationText;
+import io.quorumwatch.config.MemberConfig;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Fills in the placeholders of a remedy for one member. Inserted values are never expanded again, and are quoted inside commands. */
+public final class StepTemplate {
+
+    /** A shell variable or a Go template in a command is not a placeholder. */
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("(?<![$%{])\\{((?:log|metric|term):[^}]+|[a-z][a-z0-9_.-]*)}");
+
+    private static final Set<String> VALUES =
+            Set.of("member", "host", "url", "cluster", "profile", "leader-name", "threshold");
+    private static final Set<String> CLAUSES =
+            Set.of("restart", "start", "process-state", "exit-log", "inspect", "certificate");
+    private static final String DETAIL = "detail.";
+    private static final String PARAMETER = "parameter.";
+
+    private final WatchPlan plan;
+    private final MemberConfig member;
+    private final MemberCommands commands;
+    private final @Nullable String leader;
+    private final Map<String, Object> details;
+
+    public StepTemplate(WatchPlan plan, MemberConfig member, @Nullable String leader, Map<String, Object> details) {
+        this.plan = plan;
+        this.member = member;
+        this.commands = new MemberCommands(member);
+        this.leader = leader;
+        this.details = details;
+    }
+
+    /** The text between the placeholders. */
+    public static Stream<String> literals(String template) {
+        return PLACEHOLDER.splitAsStream(template);
+    }
+
+    /** Whether the name is a placeholder of remedies in every profile. */
+    private static boolean isPlaceholder(String name) {
+        return VALUES.contains(name)
+                || CLAUSES.contains(name)
+                || Stream.of(DETAIL, PARAMETER, "log:", "metric:").anyMatch(name::startsWith);
+    }
+
+    /** Reads a template and rejects unknown placeholders. */
+    public static String read(ProfileNode node, Set<String> limits) {
+        String template = node.text().strip();
+        PLACEHOLDER.matcher(template).results().map(match -> match.group(1)).forEach(name -> {
+            if (!isPlaceholder(name)
+                    && !name.startsWith(ConditionText.TERM)
+                    && Limit.ofKey(name) == null
+                    && !limits.contains(name)) {
+                throw node.unknown(
+                        "placeholder",
+                        name,
+                        Stream.concat(VALUES.stream(), CLAUSES.stream()).toList());
+            }
+        });
+        return template;
+    }
+
+    /** Renders a template of the remedy with this key. */
+    public String render(String key, String template) {
+        return PLACEHOLDER
+                .matcher(template)
+                .replaceAll(match -> Matcher.quoteReplacement(expand(key, template, match)));
+    }
+
+    private String expand(String key, String template, MatchResult match) {
+        String before = template.substring(0, match.start());
+        String clause = clause(match.group(1));
+        if (clause != null) {
+            return before.isEmpty() || before.endsWith(". ")
+                    ? Character.toUpperCase(clause.charAt(0)) + clause.substring(1)
+                    : clause;
+        }
+        String value = value(key, match.group(1));
+        boolean inCommand = before.chars().filter(character -> character == '`').count() % 2 == 1;
+        return inCommand ? MemberCommands.quote(value) : value;
+    }
+
+    private @Nullable String clause(String name) {
+        String[] parts = name.split(":", 2);
+        return switch (parts[0]) {
+            case "restart" -> commands.restart();
+            case "start" -> commands.start();
+            case "process-state" -> commands.processState();
+            case "exit-log" -> commands.log(MemberCommands.EXIT_PATTERN);
+            case "inspect" -> commands.inspect(plan.cluster().profile());
+            case "certificate" -> commands.certificate();
+            case "log" -> parts.length == 2 ? commands.log(parts[1]) : null;
+            case "metric" -> parts.length == 2 ? commands.metric(parts[1]) : null;
+            default -> null;
+        };
+    }
+
+    private String value(String key, String name) {
+        if (name.startsWith(DETAIL)) {
+            return lookUp(details, name.substring(DETAIL.length()));
+        }
+        if (name.startsWith(PARAMETER)) {
+            return lookUp(plan.cluster().parameters().values(), name.substring(PARAMETER.length()));
+        }
+        return switch (name) {
+            case "host" -> commands.host();
+            case "url" -> commands.url();
+            case "profile" -> plan.cluster().profile();
+            case "leader-name" ->
+                leader != null ? leader : "the " + plan.catalogue().term("leader");
+            case "threshold" ->
+                plan.catalogue().rule(key) == null ? lookUp(details, "limit") : format(plan.threshold(key));
+            default -> plan.text().render("{" + name + "}", member.name());
+        };
+    }
+
+    /** A missing value is shown as its name in capitals, as in a command's usage text. */
+    private static String lookUp(Map<String, Object> values, String name) {
+        Object value = values.get(name);
+        return value == null ? name.toUpperCase(Locale.ROOT) : format(value);
+    }
+
+    private static String format(Object value) {
+        if (value instanceof Collection<?> items) {
+            return items.stream().map(StepTemplate::format).collect(Collectors.joining(", "));
+        }
+        if (value instanceof Double number && Double.isFinite(number)) {
+            return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+        }
+        return value instanceof Duration duration ? DurationText.format(duration) : value.toString();
+    }
+}

@@ -1,0 +1,84 @@
+package io.quorumwatch.profile.etcd;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Cause;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.Bonds;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A member that leads a cluster of its own. To its peers it looks cut off, but a leader that is cut off steps down. Either it was
+ * bootstrapped by mistake beside a working cluster, or it is the survivor of a recovery with {@code --force-new-cluster}.
+ */
+public final class OwnClusterDiagnosis implements Diagnosis {
+
+    private static final String RESET = "cluster-reset";
+
+    /** A leader without a quorum has stepped down, and reported it, within this time. */
+    private static final Duration STEP_DOWN = Duration.ofSeconds(10);
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        for (MemberCase member : file.committee()) {
+            Fact alone = leadsAlone(file, member, now);
+            boolean survivor = file.committee().stream().noneMatch(other -> !other.equals(member) && other.answers());
+            if (survivor && member.starts().last() != null && !file.stands(Condition.HISTORY_LOST)) {
+                Fact onlyCopy = new Fact(
+                        Truth.TRUE,
+                        () -> member.name()
+                                + " restarted and no other member responds, so it may hold the only copy of the data");
+                hypotheses.add(new Hypothesis(
+                        RESET, null, List.of(alone), List.of(onlyCopy), List.of(), () -> Step.of(RESET, member)));
+            } else {
+                hypotheses.add(new Hypothesis(
+                        Cause.WRONG_GROUP,
+                        member.name(),
+                        List.of(alone),
+                        List.of(Bonds.lostTo(file, member)),
+                        List.of(),
+                        () -> Step.of(Cause.WRONG_GROUP, member)));
+            }
+        }
+        return hypotheses;
+    }
+
+    @Override
+    public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
+        return other.cause().equals(Cause.NETWORK_PARTITION)
+                ? file.committee().stream()
+                        .map(member -> leadsAlone(file, member, now))
+                        .toList()
+                : List.of();
+    }
+
+    private static Fact leadsAlone(CaseFile file, MemberCase member, Instant now) {
+        boolean leads = member.signal(Signal.LEADS) == 1 && !(member.signal(Signal.BONDS) > 0);
+        boolean onlyMember = leads && member.signal(Signal.COMMITTEE_SIZE) == 1;
+        Instant started = member.starts().last();
+        Instant disconnected = member.membership().noBondsSince();
+        Instant since = started == null ? disconnected : Instants.later(disconnected, started);
+        boolean lasting = leads
+                && since != null
+                && !now.isBefore(since.plus(STEP_DOWN))
+                && Bonds.lostTo(file, member).truth() != Truth.FALSE;
+        return Fact.of(
+                file.committee().size() > 1 && (onlyMember || lasting),
+                () -> member.name() + " leads a cluster of its own"
+                        + (onlyMember
+                                ? ", of which it is the only member"
+                                : ": it has had no peer connection since " + Fact.time(since)),
+                () -> member.name() + " does not lead a cluster of its own");
+    }
+}

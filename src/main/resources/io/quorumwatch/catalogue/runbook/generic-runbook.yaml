@@ -1,0 +1,115 @@
+# The causes and remedies of every profile. Profiles add to them and override them; see src/docs/runbooks.md.
+
+symptoms:
+  connectivity: {conditions: [bond-missing, partition, bond-flapping, quorum-lost, quorum-margin]}
+  leadership: {conditions: [leader-absent, leader-multiple, leader-churn, election-fruitless]}
+  history: {conditions: [history-rewritten, history-diverging]}
+  progress: {conditions: [member-lagging, catch-up-stuck, commit-frozen, no-serving-member]}
+  rounds: {conditions: [round-stall, round-slow, participants-zero]}
+  load: {conditions: [proposals-failing, peer-round-trip-slow, resources-outside-baseline, traffic-outside-baseline]}
+
+# Equally well supported causes rank in this order.
+causes:
+  watcher-cut-off:
+    summary: The agent cannot reach the members, but they may still reach each other.
+    explains: [watcher-blind, watcher-paused, member-down, leadership, progress]
+    remedy: >-
+      Check the network and DNS on the agent's host (`ip route`, ping a member). Check the {term:cluster} from another host before you
+      change anything in it.
+  planned-work:
+    summary: A maintenance window is open for the member or the {term:cluster}.
+    remedy: Maintenance is in progress. Conditions that are still firing at {detail.until} are notified then.
+  certificate-expiring:
+    summary: The TLS certificate of a member expires soon or has expired.
+    when: [certificate-expiring]
+    remedy:
+      - if: [detail.expired=true]
+        step: >-
+          Renew the expired certificate of {member}. Do not restart any member until then, because it could not reconnect.
+          Afterwards {certificate}.
+      - Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
+  wrong-group:
+    summary: A member belongs to a different {term:cluster} than its peers.
+    explains: [member-booting, connectivity, leadership, history, progress, rounds]
+    remedy: Check that the configured address of {member} is correct, then compare its {term:cluster} settings with those of its peers.
+  member-stopped:
+    summary: A member's port refuses connections and its peers have lost it.
+    explains: [member-down, connections-failing, connectivity, leadership, progress, rounds]
+    remedy: "{start}."
+  member-frozen:
+    summary: A member accepts connections but does not respond, or responds but makes no progress.
+    explains: [member-down, member-hung, member-degraded, connections-failing, watcher-blind, connectivity, leadership, history, progress, rounds]
+    remedy: "{process-state}. If it does not resume, {restart}."
+  member-never-joined:
+    summary: A configured member has never been seen in the {term:cluster}.
+    explains: [member-down, member-booting, connectivity, leadership, progress, rounds]
+    remedy: Compare the settings of {member} with those of its peers, then {restart}.
+  split-at-start:
+    summary: The members did not all connect when they started, and may have elected several leaders.
+    explains: [connectivity, leadership, history, progress, rounds]
+    remedy: Wait one minute for the members to connect. If the {term:cluster} still makes no progress, restart them one at a time.
+  network-partition:
+    summary: The members respond to the agent but are split into groups that cannot reach each other.
+    explains: [member-degraded, connectivity, leadership, history, progress, rounds]
+    remedy: Check the network between the {detail.sides} (ping, traceroute, firewall rules). Do not restart members on the majority side.
+  link-cut:
+    summary: Two members cannot reach each other, while the rest of the {term:cluster} is connected.
+    explains: [connectivity, leadership, history, progress, rounds]
+    remedy: Check the network between the two ends of {detail.link} (ping in both directions, firewall rules, routes).
+  member-starved:
+    summary: A member is running but responds late or intermittently.
+    explains: [member-down, member-degraded, connections-failing, resources-outside-baseline, connectivity, leadership, history, progress, rounds]
+    remedy: Check whether {member} is short of CPU or memory on {host} (`top`, `vmstat 1`, `dmesg | tail`).
+  member-restarted:
+    summary: A member restarted and is catching up.
+    explains: [member-down, crash-loop, member-booting, connectivity, leadership, history, progress, rounds]
+    remedy: To find out why it restarted, {exit-log}.
+  disk-slow:
+    summary: The disk latency of a member is above its threshold.
+    when: [fsync-slow, backend-commit-slow]
+    likelihood: likely
+    explains: [proposals-failing, leadership, progress]
+    remedy: Run `iostat -x 1 5` on {host} and check for other writers on the disk of {member}.
+  network-slow:
+    summary: The round-trip time between members is above its threshold.
+    when: [peer-round-trip-slow]
+    likelihood: likely
+    explains: [proposals-failing, connectivity, leadership, progress]
+    remedy: Check for packet loss and full queues between {member} and its peers (`mtr`, `ss -ti`).
+  unknown:
+    summary: No known cause matches the evidence.
+    remedy: >-
+      {log:panic|error|warn|lost|rejected|timed out}. Then see {detail.condition} in the runbook (`quorumwatch generate runbook`) and
+      check the blind spots of {cluster}.
+
+remedies:
+  watcher-cut-off.overloaded: >-
+    Check the CPU load on the agent's host (`top`), and give the agent more CPU or fewer members. Until then the state of the
+    {term:cluster} is unknown.
+  watcher-cut-off.credentials: "Make the credential and TLS files for {member} readable by the agent: {detail.error}."
+  planned-work.exceeded: Ask the operator who is working on {detail.target} whether this is expected, and investigate the other causes meanwhile.
+  wrong-group.configured: Correct the parameter `group` of {cluster} (now {parameter.group}), or leave it out so that the group is detected.
+  member-stopped.unconfirmed: Check that {url} is the right address for {member}. If it is, {start}.
+  member-stopped.removed: Take {member} out of the agent's configuration, because it is no longer in the {term:cluster}.
+  member-stopped.recovered: If the stop was not planned, {exit-log}.
+  member-frozen.unreachable: Run `ping -c 3 {host}`. If there is no reply, the host of {member} is down or cut off, so check its console.
+  member-frozen.unconfirmed: "{process-state}. Do not restart it while its peers still have {term:links} to it."
+  member-never-joined.absent: Start {member} on {host}.
+  member-never-joined.silent: "{process-state}. If it is not running, start {member}."
+  split-at-start.rivals: Wait one minute for one {term:leader} to step down. If none does, restart {detail.leader} (SIGTERM).
+  split-at-start.stuck: Restart the members one at a time. The {term:cluster} started split and has not recovered.
+  member-starved.hidden: >-
+    Run `curl -m 5 {url}` on {host}. If it responds at once, a firewall or route is blocking the agent. Otherwise check whether {member}
+    is short of CPU or memory (`top`, `vmstat 1`, `dmesg | tail`).
+  unknown.tls: "{certificate}."
+  unknown.bad-response: To see what is wrong with the response, {inspect}.
+  unknown.moved: Correct the address of {member} in the agent's configuration (now {url}). Its peers reach it, so it is running.
+  unknown.unreachable: "{member} is still not responding. {process-state}."
+  unknown.recovering: Wait for the remaining conditions to clear.
+  unknown.restored: The agent has just restarted and is checking the evidence again. Read this incident again in 10 seconds.
+
+  crash-loop: To find out why it keeps exiting, {exit-log}.
+  connections-failing:
+    - if: [detail.failure=tls]
+      step: New TLS connections fail. {certificate}.
+    - Check the open connections (`ss -s`) and the file descriptor limit of {member} on {host}. Close idle connections or raise LimitNOFILE.
