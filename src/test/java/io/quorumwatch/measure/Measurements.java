@@ -1,5 +1,6 @@
 package io.quorumwatch.measure;
 
+import io.quorumwatch.face.log.Logging;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +27,7 @@ final class Measurements {
 
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.ROOT);
+        Logging.warningsOnly();
         List<String> wanted = new ArrayList<>(List.of(arguments));
         Measure.Effort effort = wanted.remove("--quick") ? Measure.Effort.QUICK : Measure.Effort.FULL;
         List<String> names = ALL.stream().map(Measure::name).toList();

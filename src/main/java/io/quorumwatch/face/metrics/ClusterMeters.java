@@ -6,37 +6,39 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.desk.health.MemberState;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of one cluster: the last reading of each member, the last verdict of each condition and subject, and what has been
+ * What is known of one cluster: its latest state, the last verdict of each condition and subject, and what has been
  * counted. Whether that is still true is asked with the present time, when the page is written.
  */
 final class ClusterMeters {
 
     private static final Signal[] SIGNALS = Signal.values();
 
-    private final Map<String, MemberReading> readings = new HashMap<>();
-    private final Map<String, MemberReading> pagesBefore = new HashMap<>();
     private final SortedMap<String, ConditionLedger> conditions = new TreeMap<>();
     private final Map<String, Instant> certificateExpiries = new HashMap<>();
     private final Instant[] saidAt = new Instant[SIGNALS.length];
     private final long[] failures = new long[ScrapeFailure.values().length];
-    private final LeaderTally leaders = new LeaderTally();
+
     private final RoundTally rounds = new RoundTally();
     private final Histogram scrapeDuration =
             new Histogram(0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10);
 
     private MeteredCluster cluster;
+    private @Nullable ClusterState state;
     private long succeeded;
     private long bytes = -1;
     private boolean followsIncidents;
@@ -53,10 +55,9 @@ final class ClusterMeters {
             return;
         }
         cluster = changed;
-        readings.keySet().retainAll(changed.members());
-        pagesBefore.keySet().retainAll(changed.members());
+
         certificateExpiries.keySet().retainAll(changed.members());
-        leaders.keepMembers(changed.members());
+
         conditions.keySet().retainAll(changed.conditions());
         addConditions();
     }
@@ -65,15 +66,12 @@ final class ClusterMeters {
         cluster.conditions().forEach(key -> conditions.computeIfAbsent(key, name -> new ConditionLedger()));
     }
 
-    void reading(MemberReading reading) {
+    void update(ClusterState next) {
+        MemberReading reading = next.reading();
         if (!members().contains(reading.member())) {
             return;
         }
-        MemberReading last = readings.put(reading.member(), reading);
-        if (last != null && last.seen()) {
-            pagesBefore.put(reading.member(), last);
-        }
-        leaders.take(reading, readings(reading.answeredAt()));
+        state = next;
         Instant expiry = reading.status().certificateExpiry();
         if (expiry != null) {
             certificateExpiries.put(reading.member(), expiry);
@@ -129,7 +127,8 @@ final class ClusterMeters {
     /** The member's last reading; null when there is none or it is too old to stand for the member. */
     @Nullable
     MemberReading reading(String member, Instant now) {
-        MemberReading reading = readings.get(member);
+        ObservedMember observed = state == null ? null : state.member(member);
+        MemberReading reading = observed == null ? null : observed.latest();
         return reading != null
                         && reading.answeredAt().plus(cluster.readingsLast()).isAfter(now)
                 ? reading
@@ -164,7 +163,8 @@ final class ClusterMeters {
 
     /** What the member is in its committee, by its last look. */
     MemberState state(MemberReading last, Instant now) {
-        return MemberState.of(pagesBefore.get(last.member()), last, key -> {
+        ClusterState current = Objects.requireNonNull(state);
+        return MemberState.of(current, Objects.requireNonNull(current.member(last.member())), now, key -> {
             Verdict verdict = verdict(key, last.member(), now);
             return verdict == null ? null : verdict.state();
         });
@@ -189,7 +189,14 @@ final class ClusterMeters {
     }
 
     double leaderChanges() {
-        return leaders.changes();
+        return state == null ? 0 : state.leaderChanges();
+    }
+
+    /** The state lags behind a reload until the next scrape, so removed members are left out here. */
+    long leaders(Instant now) {
+        return state == null
+                ? 0
+                : state.leaders(now).stream().filter(members()::contains).count();
     }
 
     /** Kept across failed scrapes, because an expired certificate is what makes them fail. */

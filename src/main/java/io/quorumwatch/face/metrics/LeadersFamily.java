@@ -6,14 +6,11 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many members lead: straight from the looks, because one that was killed must be gone here before any judge's hold is over. None while
- * somebody who is not seen may lead, unless the judge knows better: 0 would be an alarm. The followers of a leader that is gone go on
- * naming it until its time is up.
+ * Exports the number of leaders in the cluster state. The series is absent while an unobserved member may lead, because a 0 would
+ * raise a false alert.
  */
 final class LeadersFamily {
 
@@ -24,18 +21,14 @@ final class LeadersFamily {
         boolean gone = false;
         boolean hidden = false;
         boolean heard = false;
-        int leaders = 0;
-        Set<String> identities = new HashSet<>(2);
+        long leaders = cluster.leaders(now);
         for (MemberReading reading : cluster.readings(now)) {
             gone |= reading.provesProcessGone();
             boolean tells = reading.signals().has(Signal.LEADS) || reading.provesProcessGone();
             known |= tells;
             hidden |= !tells && mayLead(cluster, reading);
             heard |= reading.signals().isTrue(Signal.HEARS_LEADER);
-            if (reading.signals().isTrue(Signal.LEADS)) {
-                // Two addresses that lead to one member are no two leaders.
-                leaders += reading.identity() == null || identities.add(reading.identity()) ? 1 : 0;
-            }
+            hidden |= reading.signals().isTrue(Signal.LEADS);
         }
         boolean leaderless = known && !hidden && (gone || !heard);
         if (leaders > 0 || leaderless || lacksLeader(cluster.verdict(Condition.LEADER_ABSENT.key(), null, now))) {

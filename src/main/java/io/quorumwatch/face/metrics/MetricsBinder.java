@@ -7,8 +7,8 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;
@@ -143,7 +143,7 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
     private List<MessageConsumer<?>> consumers(String cluster) {
         EventBus bus = vertx.eventBus();
         return List.of(
-                bus.<MemberReading>localConsumer(Addresses.reading(cluster), message -> ledger.reading(message.body())),
+                ClusterStates.subscribe(bus, cluster, ledger::update),
                 bus.<Verdict>localConsumer(Addresses.verdict(cluster), message -> ledger.verdict(message.body())));
     }
 }

@@ -6,9 +6,9 @@ import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -56,8 +56,9 @@ public final class MetricsLedger {
         }
     }
 
-    public void reading(MemberReading reading) {
-        in(reading.watched(), cluster -> cluster.reading(reading));
+    /** Records the state that a scrape produced. */
+    public void update(ClusterState state) {
+        in(state.plan().watched(), cluster -> cluster.update(state));
     }
 
     public void verdict(Verdict verdict) {

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +28,32 @@ class MetricNamesTest {
                 .filter(line -> !line.isBlank() && !line.startsWith("//"))
                 .toList();
         assertThat(families(FullFeed.create().page(MetricsFormat.TEXT))).containsAll(golden);
+    }
+
+    @Test
+    void theReferenceTableIsCurrent() throws IOException {
+        StringBuilder table = new StringBuilder("| Metric | Type | Labels | Meaning |\n|---|---|---|---|\n");
+        for (MetricNames name : MetricNames.values()) {
+            table.append("| `%s` | %s | %s | %s |"
+                            .formatted(
+                                    name.fullName(),
+                                    name.type().name().toLowerCase(Locale.ROOT),
+                                    String.join(", ", name.labels()),
+                                    name.help()))
+                    .append('\n');
+        }
+        Path page = Path.of("src/docs/metrics.md");
+        String marker = "<!-- generated: metrics -->\n";
+        String expected = Files.readString(page)
+                .replaceFirst("(?s)" + marker + ".*?(?=<!-- end -->)", Matcher.quoteReplacement(marker + table));
+        if (System.getenv("UPDATE_DOCS") != null) {
+            Files.writeString(page, expected);
+        }
+
+        assertThat(Files.readString(page))
+                .as("regenerate with: UPDATE_DOCS=1 ./mvnw test -Dtest=MetricNamesTest")
+                .contains(table)
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest

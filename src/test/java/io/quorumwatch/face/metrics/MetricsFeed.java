@@ -15,8 +15,12 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +40,7 @@ final class MetricsFeed {
             "round-stall");
 
     final MetricsLedger ledger = new MetricsLedger("0.1.0", "watcher-1", START);
+    private final Map<String, ClusterState> states = new HashMap<>();
     private Instant now = START;
 
     MetricsFeed() {
@@ -67,6 +72,21 @@ final class MetricsFeed {
                         "look"))));
     }
 
+    /** The state also knows a member that the ledger does not expect, as it can during a reload. */
+    static ClusterState initial(String watched) {
+        return ClusterState.initial(WatchPlan.of(
+                TestClusters.of(watched, "mosaik", Map.of(), "a", "b", "c", "stranger"),
+                Set.of("committee"),
+                Map.of()));
+    }
+
+    void read(MemberReading reading) {
+        ClusterState next =
+                states.computeIfAbsent(reading.watched(), MetricsFeed::initial).with(reading);
+        states.put(reading.watched(), next);
+        ledger.update(next);
+    }
+
     void expect(String... members) {
         ledger.expect(List.of(cluster("acme", members)));
     }
@@ -95,7 +115,7 @@ final class MetricsFeed {
     @CanIgnoreReturnValue
     MetricsFeed sees(
             String watched, String member, String role, Map<Signal, Double> values, Map<String, Boolean> links) {
-        ledger.reading(new MemberReading(
+        read(new MemberReading(
                 watched,
                 member,
                 role,
@@ -114,8 +134,7 @@ final class MetricsFeed {
 
     @CanIgnoreReturnValue
     MetricsFeed misses(String member, ScrapeFailure failure) {
-        ledger.reading(MemberReading.failed(
-                "acme", member, "committee", now.minus(Duration.ofSeconds(1)), now, failure, false));
+        read(MemberReading.failed("acme", member, "committee", now.minus(Duration.ofSeconds(1)), now, failure, false));
         return this;
     }
 

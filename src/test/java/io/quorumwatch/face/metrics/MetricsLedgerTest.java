@@ -13,6 +13,8 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
@@ -56,7 +58,10 @@ class MetricsLedgerTest {
     void doesNotSayThatNobodyLeadsWhileOnlyTheLeadersPageIsGone() {
         Map<Signal, Double> led = Map.of(Signal.LEADS, 0.0, Signal.HEARS_LEADER, 1.0);
         feed.sees("a", LEADING).sees("b", led).sees("c", led);
-        feed.misses("a", ScrapeFailure.TIMEOUT).sees("b", FOLLOWING).sees("c", FOLLOWING);
+        feed.after(Duration.ofSeconds(10))
+                .misses("a", ScrapeFailure.TIMEOUT)
+                .sees("b", FOLLOWING)
+                .sees("c", FOLLOWING);
         assertThat(feed.samples("leaders")).as("it may be there").isEmpty();
         feed.hears("leader-absent", OK, PENDING, Map.of());
         assertThat(feed.samples("leaders")).containsExactly("leaders{watched=\"acme\"} 0");
@@ -71,6 +76,50 @@ class MetricsLedgerTest {
     }
 
     @Test
+    void oneLeaderUnderTwoAddressesCountsOnceInBothFamilies() {
+        feed.read(leaderWithOneIdentity("a", MemberStatus.NONE));
+        feed.read(leaderWithOneIdentity("b", MemberStatus.NONE));
+
+        assertThat(feed.samples("leaders")).containsExactly("leaders{watched=\"acme\"} 1");
+        assertThat(present(feed.samples("member_role"))).containsOnlyOnce("role=\"leader\"");
+    }
+
+    @Test
+    void keepsTheCertificateExpiryAcrossFailedScrapesUntilTheMemberIsRemoved() {
+        feed.read(leaderWithOneIdentity(
+                "a",
+                MemberStatus.of(new MemberStatus.Connection(feed.now(), null, null, Instant.ofEpochSecond(1234)))));
+        feed.misses("a", ScrapeFailure.TIMEOUT);
+        assertThat(feed.samples("member_certificate_expiry_timestamp_seconds"))
+                .singleElement()
+                .asString()
+                .endsWith(" 1234");
+
+        feed.expect("b");
+        assertThat(feed.samples("member_certificate_expiry_timestamp_seconds")).isEmpty();
+    }
+
+    private MemberReading leaderWithOneIdentity(String member, MemberStatus status) {
+        return new MemberReading(
+                "acme",
+                member,
+                "committee",
+                feed.now(),
+                feed.now(),
+                null,
+                false,
+                false,
+                MetricsFeed.signals(LEADING),
+                Map.of(),
+                "id",
+                null,
+                null,
+                null,
+                null,
+                status);
+    }
+
+    @Test
     void whoCannotLeadHidesNoLeader() {
         feed.sees("a", FOLLOWING).sees("b", Map.of(Signal.IN_GROUP, 0.0));
         feed.sees("acme", "c", "aggregator", Map.of(Signal.PARTICIPANTS, 3.0), Map.of());
@@ -82,7 +131,8 @@ class MetricsLedgerTest {
         feed.sees("a", LEADING).hears("member-lagging", "a", OK, OK, Map.of(Figures.LAG_ENTRIES, 3));
         assertThat(feed.samples("bonds")).containsExactly("bonds{member=\"a\",watched=\"acme\"} 2");
         assertThat(feed.samples("raft_lag_entries")).hasSize(1);
-        feed.misses("a", ScrapeFailure.TIMEOUT);
+        feed.after(Duration.ofSeconds(10)).misses("a", ScrapeFailure.TIMEOUT);
+
         assertThat(feed.samples("member_up")).containsExactly("member_up{member=\"a\",watched=\"acme\"} 0");
         assertThat(feed.samples("bonds")).isEmpty();
         assertThat(feed.samples("raft_commit_index")).isEmpty();

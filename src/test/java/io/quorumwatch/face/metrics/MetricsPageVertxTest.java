@@ -10,6 +10,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
@@ -294,7 +295,8 @@ class MetricsPageVertxTest {
     }
 
     private void publish(MemberReading reading) {
-        vertx.eventBus().publish(Addresses.reading("acme"), reading);
+        ClusterStates.publisher(vertx.eventBus())
+                .accept(MetricsFeed.initial("acme").with(reading));
     }
 
     private static MemberReading reading(Map<Signal, Double> signals) {
