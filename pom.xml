@@ -415,9 +415,6 @@
             <manifest>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
-            <manifestEntries>
-              <Automatic-Module-Name>io.quorumwatch</Automatic-Module-Name>
-            </manifestEntries>
           </archive>
         </configuration>
       </plugin>
@@ -556,7 +553,6 @@
                   <quiet>true</quiet>
                   <use>false</use>
                   <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-                  <excludePackageNames>io.quorumwatch.cli*:io.quorumwatch.internal*:io.quorumwatch.simulate*</excludePackageNames>
                 </configuration>
               </execution>
             </executions>

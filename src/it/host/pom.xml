@@ -29,6 +29,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <version>@slf4j.version@</version>
+      <scope>runtime</scope>
     </dependency>
   </dependencies>
   <build>

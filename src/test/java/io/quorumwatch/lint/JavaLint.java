@@ -36,7 +36,8 @@ public final class JavaLint {
     /** Takes a directory for the class files, then the source directories. */
     public static void main(String[] arguments) throws IOException {
         List<String> options = new ArrayList<>(OPTIONS);
-        options.addAll(List.of("-d", arguments[0]));
+        // Error Prone finds DiscardedFuture only on the processor path.
+        options.addAll(List.of("-d", arguments[0], "-processorpath", System.getProperty("java.class.path")));
         List<Path> sources = sources(List.of(arguments).subList(1, arguments.length));
         JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = javac.getStandardFileManager(null, null, UTF_8)) {
