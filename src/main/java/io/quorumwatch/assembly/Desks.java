@@ -9,6 +9,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.desk.health.AgentIdentity;
 import io.quorumwatch.desk.health.ClusterDesk;
 import io.quorumwatch.desk.health.ClusterSnapshots;
+import io.quorumwatch.desk.health.ExpectedCluster;
 import io.quorumwatch.desk.health.HealthAggregator;
 import io.quorumwatch.desk.health.HealthSnapshot;
 import io.quorumwatch.desk.incident.IncidentBoard;
@@ -112,7 +113,7 @@ public final class Desks {
         List<WatchPlan> watched = plans.of(config.clusters());
         notifier.watch(watched);
         return Future.join(
-                        health.watch(WatchPlans.forHealth(watched)),
+                        health.watch(ExpectedCluster.of(watched)),
                         clusters.watch(watched),
                         incidents.declare(config.maintenance()).compose(declared -> incidents.watch(watched)),
                         metrics.watch(plans.forMetrics(watched)),

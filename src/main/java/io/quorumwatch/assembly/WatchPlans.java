@@ -1,11 +1,9 @@
 package io.quorumwatch.assembly;
 
-import io.quorumwatch.bus.Concern;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.JudgedConditions;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.desk.health.ExpectedCluster;
 import io.quorumwatch.face.metrics.MeteredCluster;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
@@ -54,23 +52,6 @@ public final class WatchPlans {
     private WatchPlan plan(ClusterConfig cluster) {
         Profile profile = profiles.profile(cluster);
         return WatchPlan.of(cluster, profile.voters(), profile.thresholds());
-    }
-
-    /** What the desk must know of each cluster. */
-    static List<ExpectedCluster> forHealth(List<WatchPlan> plans) {
-        Map<String, Set<ConditionSpec>> judged = JudgedConditions.enabled(plans);
-        return plans.stream()
-                .map(plan -> new ExpectedCluster(
-                        plan.watched(),
-                        concerns(judged.getOrDefault(plan.watched(), Set.of())),
-                        plan.critical(),
-                        ExpectedCluster.MAXIMUM_AGE,
-                        plan.bootsWithin()))
-                .toList();
-    }
-
-    private static Set<Concern> concerns(Set<ConditionSpec> conditions) {
-        return conditions.stream().map(ConditionSpec::concern).collect(Collectors.toUnmodifiableSet());
     }
 
     /** What the metrics must know of each cluster, and of the agent itself. */

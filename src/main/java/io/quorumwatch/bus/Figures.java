@@ -59,5 +59,8 @@ public final class Figures {
     /** {@code round-slow}: seconds between the last two finalized rounds. */
     public static final String INTERVAL_SECONDS = "round_interval_seconds";
 
+    /** Evidence that, when true, makes a {@code not_ready} condition merely {@code affected}: the cluster serves regardless. */
+    public static final String CLUSTER_SERVING = "cluster_serving";
+
     private Figures() {}
 }

@@ -131,6 +131,11 @@ public final class Catalogue {
         return traits.metrics().getOrDefault(signal, List.of());
     }
 
+    /** Whether the profile defines the signal. */
+    boolean hasSignal(String signal) {
+        return traits.metrics().containsKey(signal);
+    }
+
     /** The keys of the limits that the profile declares in addition to {@link Limit}. */
     public Set<String> declaredLimits() {
         return overrides.keySet().stream()

@@ -29,6 +29,7 @@ final class Commands {
         commands.put("inspect", () -> new InspectCommand(console, PageExplainer::new));
         commands.put("status", () -> new StatusCommand(console, Commands::vocabulary));
         commands.put("explain", () -> new ExplainCommand(console));
+        commands.put("safe-to-restart", () -> new SafeToRestartCommand(console));
         commands.put("demo", () -> new DemoCommand(console));
         commands.put("record", () -> new RecordCommand(console));
         commands.put("replay", () -> new ReplayCommand(console));

@@ -198,6 +198,11 @@ final class StatusCommand implements Callable<Integer> {
         boolean warns = false;
         for (JsonNode component : health.path("components")) {
             String each = component.path("status").asText();
+            String severity = component.path("details").path("severity").asText();
+            if ((severity.equals("page") || severity.equals("critical"))
+                    && component.path("critical").asBoolean(true)) {
+                return CRITICAL;
+            }
             if (each.equals("ready") || blind(component.path("reason").asText())) {
                 continue;
             }

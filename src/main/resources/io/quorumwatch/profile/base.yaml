@@ -2,3 +2,7 @@
 # member-down, connections-failing, certificate-expiring and watcher-blind are enabled in every profile.
 conditions:
   member-booting: on
+
+restart-advice:
+  # Renewing a certificate may need a restart. An expired one blocks restarts regardless.
+  ignore: [certificate-expiring]

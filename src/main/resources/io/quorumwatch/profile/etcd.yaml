@@ -114,6 +114,11 @@ identity:
   - {metric: etcd_server_id, label: server_id}
   - {metric: etcd_network_active_peers, label: Local}
 
+restart-advice:
+  ignore: [database-growing, database-fragmented, file-descriptors-low]
+  refuse:
+    - {signal: defragmenting, of: any, message: "{member} is defragmenting and serves no requests. Wait until it has finished."}
+
 restart:
   start-time: process_start_time_seconds
   counters: [process_cpu_seconds_total, etcd_server_leader_changes_seen_total, etcd_server_proposals_failed_total]

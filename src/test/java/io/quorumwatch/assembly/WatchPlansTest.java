@@ -33,7 +33,7 @@ class WatchPlansTest {
     }
 
     private Set<Concern> concerns(String name, ClusterConfig... clusters) {
-        return WatchPlans.forHealth(plans.of(List.of(clusters))).stream()
+        return ExpectedCluster.of(plans.of(List.of(clusters))).stream()
                 .filter(watched -> watched.name().equals(name))
                 .map(ExpectedCluster::concerns)
                 .findFirst()

@@ -2,6 +2,7 @@ package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.ProfileNode;
+import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
@@ -55,6 +56,7 @@ public final class ProfileFile {
         ProfileNode deriver = layers.last("deriver");
         Catalogue catalogue = new CatalogueParser(layers, roles.all(), roles.inGroup()).parse();
         Diagnoses.validate(catalogue);
+        RestartPolicy unusedPolicy = RestartPolicy.of(catalogue);
         return new Profile(
                 layers.top().name(),
                 terms(layers, roles, pages),

@@ -543,7 +543,9 @@ components:
         member: {type: string}
         safe: {type: boolean}
         reason:
-          enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated]
+          enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated,
+                 ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member]
+        message: {type: string, description: The reason in plain language.}
         blocking: {type: array, items: {type: string}, description: Conditions or members that block the restart.}
         failure_tolerance: {type: integer}
         voters: {type: integer}
