@@ -60,12 +60,4 @@ public final class Judges {
     public SelfWatcher self() {
         return self;
     }
-
-    /** Completes once the verdicts for all readings published before this call have been published. */
-    public Future<Void> flush() {
-        return tracker.flush()
-                .compose(tracked -> Future.join(
-                        watchers.stream().map(ConcernWatcher::flushEvaluations).toList()))
-                .mapEmpty();
-    }
 }

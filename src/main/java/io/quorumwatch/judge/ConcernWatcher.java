@@ -90,11 +90,6 @@ public abstract class ConcernWatcher extends VerticleBase {
         return rules.apply(plan);
     }
 
-    /** Completes once the messages published before this call have been evaluated. May be called from any thread. */
-    public final Future<Void> flushEvaluations() {
-        return OnContext.run(context, Future::succeededFuture);
-    }
-
     @Override
     public final Future<?> start() {
         Timers timers = Timers.of(vertx);

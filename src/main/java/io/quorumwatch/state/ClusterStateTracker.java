@@ -50,11 +50,6 @@ public final class ClusterStateTracker extends VerticleBase {
         });
     }
 
-    /** Completes once the readings published before this call have been processed. May be called from any thread. */
-    public Future<Void> flush() {
-        return OnContext.run(context, Future::succeededFuture);
-    }
-
     /** Timestamps from before a jump of the wall clock cannot be compared with later ones. */
     private void resetOnClockJump(Instant now) {
         AgentDoubt doubt = jumps.observe(now, clock.nanos());

@@ -24,12 +24,14 @@ public final class Aggregate {
             return new HealthReport(HealthStatus.NOT_READY, generatedAt, List.of(), why, components);
         }
         HealthStatus worst = HealthStatus.READY;
-        for (ComponentHealth component : components.values()) {
-            worst = worst.worse(weight(component));
-        }
         List<String> causes = new ArrayList<>();
         for (ComponentHealth component : components.values()) {
-            if (worst != HealthStatus.READY && weight(component) == worst) {
+            HealthStatus weight = weight(component);
+            if (weight.compareTo(worst) > 0) {
+                worst = weight;
+                causes.clear();
+            }
+            if (weight == worst && worst != HealthStatus.READY) {
                 causes.add(component.name());
             }
         }

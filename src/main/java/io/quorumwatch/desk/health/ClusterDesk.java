@@ -75,14 +75,6 @@ public final class ClusterDesk extends VerticleBase {
         return OnContext.run(context, () -> rewatch(watched));
     }
 
-    /** Completes once the snapshots include everything that was published before this call. */
-    public Future<Void> flush() {
-        return OnContext.run(context, () -> {
-            show();
-            return Future.succeededFuture();
-        });
-    }
-
     private Future<Void> rewatch(Collection<WatchPlan> watched) {
         Set<String> names = watched.stream().map(WatchPlan::watched).collect(Collectors.toUnmodifiableSet());
         clusters.keySet().stream()

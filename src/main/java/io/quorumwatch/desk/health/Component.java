@@ -11,4 +11,9 @@ interface Component {
 
     /** Its health at this time. Returns the very same record as before unless something has been said or has aged. */
     ComponentHealth health(Instant now);
+
+    /** Whether {@link #health} may return something new. */
+    default boolean isDue(Instant now) {
+        return true;
+    }
 }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class ComponentLedger implements Component {
 
     private boolean critical;
+    private HealthPolicy policy;
+    private final Instant startupEnd;
+
     private Ageing.Patience patience;
     private Ageing.Patience whileBooting;
     /** In order, so that ties break the same way each time. */
@@ -43,6 +46,8 @@ final class ComponentLedger implements Component {
 
     ComponentLedger(String name, ExpectedCluster cluster, Instant now) {
         this.critical = cluster.critical();
+        this.policy = cluster.policy();
+        this.startupEnd = now.plus(cluster.maximumAge());
         this.patience = Ageing.Patience.of(cluster.maximumAge());
         this.whileBooting = patience.atLeast(cluster.bootsWithin());
         Standing unheard = Standing.UNHEARD;
@@ -51,6 +56,7 @@ final class ComponentLedger implements Component {
 
     /** The cluster is of other weight, or is waited for longer, from now on; what was said of it stays known. */
     void change(ExpectedCluster cluster) {
+        policy = cluster.policy();
         critical = cluster.critical();
         patience = Ageing.Patience.of(cluster.maximumAge());
         whileBooting = patience.atLeast(cluster.bootsWithin());
@@ -106,6 +112,11 @@ final class ComponentLedger implements Component {
     }
 
     @Override
+    public boolean isDue(Instant now) {
+        return heard != null && (heard.isAfter(now) || !now.isBefore(holdsUntil));
+    }
+
+    @Override
     public ComponentHealth health(Instant now) {
         if (heard == null) {
             return health;
@@ -135,29 +146,13 @@ final class ComponentLedger implements Component {
         Instant aged = doubted ? doubtedFrom : now;
         Ageing silence = patience.since(silentFrom);
         holdsUntil = silence.nextAfter(aged);
-        Standing worst =
-                hurting().worse(unproven()).worse(blindness(aged)).worse(Standing.silent(silence.at(aged), lastHeard));
+        Standing unproven = AvailabilityRules.unproven(topics.all(), policy, startupEnd);
+        Standing worst = AvailabilityRules.firing(topics.all(), policy)
+                .worse(blindness(aged))
+                .worse(unproven)
+                .worse(Standing.silent(ofSilence(silence.at(aged)), lastHeard));
         holdsUntil = doubted ? Instants.earlier(holdsUntil, doubtedUntil) : holdsUntil;
         return worst.status() == HealthStatus.READY ? Standing.fine(figures()) : worst;
-    }
-
-    private Standing hurting() {
-        Judged loudest = null;
-        for (Judged judged : topics.all()) {
-            if (judged.hurts() && judged.louderThan(loudest)) {
-                loudest = judged;
-            }
-        }
-        return loudest == null ? Standing.FINE : Standing.hurtBy(loudest);
-    }
-
-    private Standing unproven() {
-        for (Judged judged : topics.all()) {
-            if (judged.neverSeenFine()) {
-                return Standing.unproven(judged.verdict());
-            }
-        }
-        return Standing.FINE;
     }
 
     /**
@@ -180,11 +175,23 @@ final class ComponentLedger implements Component {
             if (judged.blind() || (judged.booting() && !elsewhere)) {
                 Ageing ageing = (judged.booting() ? whileBooting : patience).since(judged.unseenSince());
                 holdsUntil = Instants.earlier(holdsUntil, ageing.nextAfter(now));
-                HealthStatus stage = elsewhere ? Aggregate.atMostAffected(ageing.at(now)) : ageing.at(now);
+                boolean secondary = elsewhere || !policy.isPrimary(judged.condition());
+                HealthStatus stage = secondary ? Aggregate.atMostAffected(ageing.at(now)) : ageing.at(now);
                 worst = worst.worse(Standing.blindTo(judged, stage));
             }
         }
-        return everLooked || worst.status() == HealthStatus.NOT_READY ? worst : Standing.UNHEARD;
+        return everLooked || worst.status() != HealthStatus.READY ? worst : Standing.UNHEARD;
+    }
+
+    /** A silent watcher leaves availability unknown only if it evaluates a condition that affects it. */
+    private HealthStatus ofSilence(HealthStatus aged) {
+        return aged.healthy()
+                        || topics.all().stream()
+                                .map(Judged::condition)
+                                .anyMatch(condition ->
+                                        policy.affectsAvailability(condition) || policy.isPrimary(condition))
+                ? aged
+                : HealthStatus.AFFECTED;
     }
 
     private Map<String, Object> figures() {

@@ -1,10 +1,10 @@
 package io.quorumwatch.desk.health;
 
 import io.quorumwatch.bus.Concern;
-import io.quorumwatch.catalogue.ConditionSpec;
-import io.quorumwatch.catalogue.JudgedConditions;
 import io.quorumwatch.catalogue.WatchPlan;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,15 +17,27 @@ import java.util.stream.Collectors;
  * @param critical whether its components may make the aggregate worse than {@code affected}
  * @param maximumAge how long a judge may be silent, or unable to judge, before that counts
  * @param bootsWithin how long a committee may take to show itself before it counts like anything else that cannot be seen
+ * @param policy which conditions affect availability
  */
 public record ExpectedCluster(
-        String name, Set<Concern> concerns, boolean critical, Duration maximumAge, Duration bootsWithin) {
+        String name,
+        Set<Concern> concerns,
+        boolean critical,
+        Duration maximumAge,
+        Duration bootsWithin,
+        HealthPolicy policy) {
 
     /** Three heartbeats of a judge, which come every 5 s. */
     public static final Duration MAXIMUM_AGE = Duration.ofSeconds(15);
 
     public ExpectedCluster {
         concerns = Set.copyOf(concerns);
+    }
+
+    /** One with the default availability of each condition. */
+    public ExpectedCluster(
+            String name, Set<Concern> concerns, boolean critical, Duration maximumAge, Duration bootsWithin) {
+        this(name, concerns, critical, maximumAge, bootsWithin, HealthPolicy.DEFAULT);
     }
 
     /** One whose members boot in the usual time. */
@@ -35,16 +47,18 @@ public record ExpectedCluster(
 
     /** What the aggregator expects of clusters that are watched together. */
     public static List<ExpectedCluster> of(List<WatchPlan> plans) {
-        var enabled = JudgedConditions.enabled(plans);
-        return plans.stream()
-                .map(plan -> new ExpectedCluster(
-                        plan.watched(),
-                        enabled.getOrDefault(plan.watched(), Set.of()).stream()
-                                .map(ConditionSpec::concern)
-                                .collect(Collectors.toSet()),
-                        plan.critical(),
-                        MAXIMUM_AGE,
-                        plan.bootsWithin()))
-                .toList();
+        Set<String> sharing = WatchPlan.sharingUniverses(plans).stream()
+                .map(WatchPlan::watched)
+                .collect(Collectors.toSet());
+        List<ExpectedCluster> expected = new ArrayList<>();
+        for (WatchPlan plan : plans) {
+            Set<Concern> concerns = new HashSet<>(plan.concerns());
+            if (sharing.contains(plan.watched())) {
+                concerns.add(Concern.UNIVERSE);
+            }
+            expected.add(new ExpectedCluster(
+                    plan.watched(), concerns, plan.critical(), MAXIMUM_AGE, plan.bootsWithin(), HealthPolicy.of(plan)));
+        }
+        return expected;
     }
 }

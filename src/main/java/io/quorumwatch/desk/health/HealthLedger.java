@@ -11,6 +11,7 @@ import io.quorumwatch.config.ClusterConfig;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,8 +35,9 @@ public final class HealthLedger {
     private final SortedMap<String, Map<String, Object>> incidents = new TreeMap<>();
 
     private final Map<String, AgentPart> parts = new HashMap<>();
+    private final Map<String, ExpectedCluster> expected = new HashMap<>();
     private final AgentLoop loop;
-    private final SortedMap<String, Component> components = new TreeMap<>();
+    private final Map<String, Component> components = new LinkedHashMap<>();
     private final SortedMap<String, ComponentHealth> healths = new TreeMap<>();
     private long edition;
 
@@ -59,6 +61,9 @@ public final class HealthLedger {
         if (cluster.name().equals(ClusterConfig.AGENT)) {
             throw new IllegalArgumentException("a cluster cannot be called " + ClusterConfig.AGENT);
         }
+        if (cluster.equals(expected.put(cluster.name(), cluster))) {
+            return;
+        }
         Map<Concern, ComponentLedger> judges =
                 clusters.computeIfAbsent(cluster.name(), name -> new EnumMap<>(Concern.class));
         for (Concern concern : Concern.values()) {
@@ -80,6 +85,7 @@ public final class HealthLedger {
     /** Takes the cluster and all its components out. */
     public void forget(String watched) {
         incidents.remove(watched);
+        expected.remove(watched);
         Map<Concern, ComponentLedger> gone = clusters.remove(watched);
         if (gone != null) {
             gone.values().forEach(this::remove);
@@ -181,7 +187,11 @@ public final class HealthLedger {
 
     /** The aggregate at this time; {@code not_ready} when no cluster is watched, however well the agent itself is. */
     public HealthReport report(Instant now) {
-        components.values().forEach(component -> review(component, now));
+        for (Component component : components.values()) {
+            if (component.isDue(now)) {
+                review(component, now);
+            }
+        }
         Map<String, Object> details = identity.details(now);
         if (!incidents.isEmpty()) {
             details.put("incidents", List.copyOf(incidents.values()));
@@ -210,7 +220,11 @@ public final class HealthLedger {
     private void review(Component component, Instant now) {
         ComponentHealth next = component.health(now);
         ComponentHealth before = healths.put(next.name(), next);
-        if (before == null || before.status() != next.status() || !Objects.equals(before.reason(), next.reason())) {
+        if (before == null
+                || before.status() != next.status()
+                || !Objects.equals(before.reason(), next.reason())
+                || !Objects.equals(
+                        before.details().get("severity"), next.details().get("severity"))) {
             edition++;
         }
     }

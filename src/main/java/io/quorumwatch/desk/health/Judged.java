@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,10 @@ final class Judged implements OnTopic {
 
     private void remember(Verdict next) {
         everKnown |= next.state() != VerdictState.UNKNOWN;
-        everFine |= next.state() == VerdictState.OK || next.previous() == VerdictState.OK;
+        // member-down is also ok while too few scrapes have failed.
+        everFine |= Condition.MEMBER_DOWN.isOf(next)
+                ? next.state() == VerdictState.OK && next.text("failure") == null
+                : next.state() == VerdictState.OK || next.previous() == VerdictState.OK;
         switch (next.state()) {
             case FIRING -> fired = next;
             case OK -> fired = null;
@@ -112,15 +116,9 @@ final class Judged implements OnTopic {
         return everKnown;
     }
 
-    /**
-     * Whether the whole cluster has never been seen without it, and it is about to page. That it has not been true for long is known of an
-     * agent that has just begun, and not of the cluster.
-     */
-    boolean neverSeenFine() {
-        return !everFine
-                && subject() == null
-                && verdict().state() == VerdictState.PENDING
-                && verdict().severity().pages();
+    /** Whether the condition has been observed to be false since the agent started. */
+    boolean everFine() {
+        return everFine;
     }
 
     /** Whether health has to suffer from it: it fires at least as a warning, or did so when it was last seen. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.desk.health;
 
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,13 +26,15 @@ record Standing(HealthStatus status, @Nullable String reason, Map<String, Object
 
     static final Standing UNHEARD = new Standing(HealthStatus.NOT_READY, NOT_LOOKED_YET, Map.of());
 
+    static final Standing BOOTING = new Standing(HealthStatus.NOT_READY, UnknownReason.BOOTING.word(), Map.of());
+
     /** All is well, and these are the figures. */
     static Standing fine(Map<String, Object> figures) {
         return new Standing(HealthStatus.READY, null, figures);
     }
 
     /** The standing that a condition gives which fires, or which fired when it was last seen. */
-    static Standing hurtBy(Judged judged) {
+    static Standing hurtBy(Judged judged, HealthStatus status) {
         Verdict fired = Objects.requireNonNull(judged.fired());
         Map<String, Object> details = new HashMap<>(fired.evidence());
         details.put("severity", fired.severity().word());
@@ -41,7 +44,7 @@ record Standing(HealthStatus status, @Nullable String reason, Map<String, Object
         if (!judged.verdict().firing()) {
             details.put("not_seen_now", judged.verdict().reason());
         }
-        HealthStatus status = fired.severity().pages() ? HealthStatus.NOT_READY : HealthStatus.AFFECTED;
+
         return new Standing(status, fired.condition(), details);
     }
 
@@ -74,8 +77,16 @@ record Standing(HealthStatus status, @Nullable String reason, Map<String, Object
         return new Standing(stage, Ageing.STALE, Map.of("why", "silent", "last_heard", heard.toString()));
     }
 
-    /** The worse of the two; of two equally bad ones, this one. */
+    /** The worse of the two; of two equally bad ones, this one. The severity of a firing condition stays visible either way. */
     Standing worse(Standing other) {
-        return other.status.compareTo(status) > 0 ? other : this;
+        if (other.status.compareTo(status) <= 0) {
+            return this;
+        }
+        Map<String, Object> merged = new HashMap<>(other.details);
+        Object severity = details.get("severity");
+        if (severity != null) {
+            merged.put("severity", severity);
+        }
+        return new Standing(other.status, other.reason, merged);
     }
 }

@@ -130,6 +130,7 @@ final class ClusterJson {
         json.put("member", member);
         json.put("safe", advice.safe());
         json.put("reason", advice.reason().word());
+        json.put("message", advice.message(cluster, member));
         json.put("blocking", advice.blocking());
         json.put("failure_tolerance", advice.failureTolerance());
         json.put("voters", advice.voters());

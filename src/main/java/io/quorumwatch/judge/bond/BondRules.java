@@ -167,6 +167,8 @@ public final class BondRules implements Rules {
             findings.reportUnknown(PARTITION, null, committeeUnseen(view, shape), evidence);
         } else if (!shape.known()) {
             findings.reportUnknown(PARTITION, null, UnknownReason.NO_SIGNAL, evidence);
+        } else if (lacking > 0 && SettledBonds.leaderIsConnecting(view, now)) {
+            findings.reportUnknown(PARTITION, null, UnknownReason.MEMBER_HIDDEN, Map::of);
         } else if (lacking > 0) {
             findings.reportTrue(PARTITION, null, now, evidence);
         } else if (!hidden.none()) {
@@ -192,7 +194,12 @@ public final class BondRules implements Rules {
         int size = shape.size();
         int majority = ClusterTerms.majorityOf(size);
         int largest = shape.largestFragment();
-        int tolerance = Math.max(0, largest - majority);
+        int healthy = shape.joined().size()
+                + shape.unseen()
+                - view.count(member -> member.joined(now)
+                        && !member.learns()
+                        && member.signals().isTrue(Signal.DEGRADED));
+        int tolerance = Math.max(0, Math.min(largest, healthy) - majority);
         figuresMoved += tolerance == toleranceFound ? 0 : 1;
         toleranceFound = tolerance;
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
@@ -208,7 +215,10 @@ public final class BondRules implements Rules {
                 .with(ASTRAY, shape.astray().isEmpty() ? null : List.copyOf(shape.astray()))
                 .get();
         boolean tooManyGone = shape.left() < majority;
-        boolean acts = view.majorityActs(now);
+        // Members known only from metrics may be learners; a leader that stays in office shows that they are not
+        // needed.
+        boolean acts = view.majorityActs(now)
+                || (view.state().membership().unconfirmed() > 0 && view.singleLeader(now) != null);
         if (!acts && !tooManyGone && largest < majority && majorityMayBeElsewhere(now, view, shape, majority)) {
             UnknownReason why = committeeUnseen(view, shape);
             findings.reportUnknown(QUORUM_LOST, null, why, evidence);

@@ -219,7 +219,12 @@ final class BondShape {
         }
         int largest = 0;
         for (MemberView member : joined) {
-            double count = member.signals().get(Signal.BONDS);
+            // A member that reports the ids of its peers and no link has never connected to one.
+            boolean neverLinked = !member.signals().has(Signal.BONDS)
+                    && !member.observed().status().knownIds().isEmpty()
+                    && joined.size() == 1
+                    && !member.signals().isTrue(Signal.HEARS_LEADER);
+            double count = neverLinked ? 0 : member.signals().get(Signal.BONDS);
             int alive = joined.size() + unseen;
             largest = Math.max(largest, Double.isNaN(count) ? alive : Math.min((int) count + 1, alive));
         }

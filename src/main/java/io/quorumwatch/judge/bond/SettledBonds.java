@@ -19,6 +19,8 @@ final class SettledBonds {
 
     private static final Duration TO_FIND_ONE_ANOTHER = Duration.ofSeconds(60);
 
+    private static final Duration TO_REACH_A_NEW_LEADER = Duration.ofSeconds(5);
+
     private final Set<String> settled = new HashSet<>();
 
     /** The most bonds that members have had since they last joined, of those that have not had all. */
@@ -76,5 +78,14 @@ final class SettledBonds {
             }
         }
         return next;
+    }
+
+    /** Whether the leader has only just taken over or become reachable again, and a majority has yet to connect to it. */
+    static boolean leaderIsConnecting(ClusterView view, Instant now) {
+        MemberView leader = view.singleLeader(now);
+        return leader != null
+                && now.isBefore(leader.leadsSince().plus(TO_REACH_A_NEW_LEADER))
+                && leader.signals().get(Signal.BONDS) + 1
+                        < view.state().membership().majority();
     }
 }

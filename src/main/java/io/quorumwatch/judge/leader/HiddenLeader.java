@@ -13,10 +13,23 @@ final class HiddenLeader {
 
     private HiddenLeader() {}
 
-    /** Whether somebody hidden may lead, and no majority of those who are seen is known to follow nobody. */
+    /** Whether a hidden member may lead: the voters that are not known to be leaderless could form a majority. */
     static boolean isPossible(Instant now, ClusterView view) {
+        int leaderless =
+                view.count(member -> !member.learns() && member.joined(now) && followsNobody(now, view, member));
         return (view.hidden(now) != null || view.unnamed() > 0)
-                && !view.isMajority(member -> member.joined(now) && followsNobody(now, view, member));
+                && view.votes() - leaderless >= view.state().membership().majority();
+    }
+
+    /** Whether a member that is linked to a majority follows a leader that is not configured. */
+    static boolean isUnwatched(Instant now, ClusterView view) {
+        return view.unnamed() > 0
+                && view.hidden(now) == null
+                && view.count(member -> member.joined(now)
+                                && member.signals().isTrue(Signal.HEARS_LEADER)
+                                && member.signals().get(Signal.BONDS) + 1
+                                        >= view.state().membership().majority())
+                        > 0;
     }
 
     /** Leaders are heard over bonds, so one whose every bond is to somebody who is seen follows nobody else. */

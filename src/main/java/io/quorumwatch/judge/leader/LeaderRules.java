@@ -123,7 +123,7 @@ public final class LeaderRules implements Rules {
             Supplier<Map<String, Object>> evidence) {
         // A leader that nobody of us sees still shows: followers hear it, or the log moves.
         boolean proven = Leaderless.heard(view, now) || lastProgress.isAfter(now.minus(plan.staleAfter()));
-        if (!leaders.isEmpty() || (blind == null && proven)) {
+        if (!leaders.isEmpty() || (blind == null && proven) || HiddenLeader.isUnwatched(now, view)) {
             findings.reportFalse(LEADER_ABSENT, null, evidence);
         } else if (blind != null) {
             findings.reportUnknown(LEADER_ABSENT, null, blind, evidence);
@@ -241,6 +241,7 @@ public final class LeaderRules implements Rules {
                 .number(Figures.COMMITTEE_SIZE, view.committeeSize())
                 .with("leaderless_since", leaderless.since());
         if (leaders.size() > 1) {
+            evidence = evidence.with(Figures.CLUSTER_SERVING, onlyOneCanCommit(leaders) ? true : null);
             for (MemberView leader : leaders) {
                 evidence = evidence.number(
                                 "bonds_of_" + leader.name(), leader.signals().get(Signal.BONDS))
@@ -250,5 +251,14 @@ public final class LeaderRules implements Rules {
             }
         }
         return evidence;
+    }
+
+    /** Where a commit needs a majority, a second leader of the same cluster has merely not stepped down yet. */
+    private static boolean onlyOneCanCommit(List<MemberView> leaders) {
+        return leaders.stream()
+                .allMatch(leader -> leader.signals().has(Signal.MAJORITY_INDEX)
+                        && leaders.stream()
+                                .allMatch(other ->
+                                        other == leader || leader.observed().linkTo(other.observed()) != null));
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.judge.watcher;
 import static io.quorumwatch.catalogue.Condition.WATCHER_BLIND;
 
 import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -50,6 +51,7 @@ public final class WatcherRules implements Rules {
                 view.members().isEmpty() ? 0 : (double) unseen / view.members().size();
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
                 .with("unseen", unseen(view, now))
+                .with(Figures.CLUSTER_SERVING, share > 0 && !view.leaders(now).isEmpty() ? true : null)
                 .number("members", view.members().size())
                 .get();
         if (!view.allLooked()) {

@@ -16,8 +16,12 @@ import static org.assertj.core.api.Assertions.entry;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ClusterOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +72,77 @@ class HealthLedgerTest {
     }
 
     @Test
-    void isAffectedWhileAConditionWarns() {
+    void isNotReadyAsSoonAsAnOutageWarns() {
+        watching(Concern.LEADER).says(firing(Severity.WARNING)).shows(LEADER, NOT_READY, "leader-absent");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash-loop", "attestation-expiring", "partition"})
+    void isAffectedByAPageThatIsNoOutage(String condition) {
         watching(Concern.LEADER)
-                .says(firing(Severity.WARNING))
-                .shows(LEADER, AFFECTED, "leader-absent")
+                .says(firing(Severity.PAGE).about(condition))
+                .shows(LEADER, AFFECTED, condition)
                 .aggregates(AFFECTED, LEADER);
+    }
+
+    @Test
+    void isNotReadyOnAnyPageIfConfiguredSo() {
+        ClusterConfig cluster = Committee.of(3).cluster().withOptions(ClusterOptions.DEFAULTS.withNotReadyOnPage(true));
+        HealthScene scene = new HealthScene();
+        scene.ledger.expect(
+                ExpectedCluster.of(List.of(WatchPlan.of(cluster, Set.of("committee"), Map.of())))
+                        .get(0),
+                second(0));
+        scene.says(firing(Severity.WARNING).about("crash-loop")).shows(LEADER, AFFECTED, "crash-loop");
+        scene.says(firing(Severity.PAGE).about("crash-loop")).shows(LEADER, NOT_READY, "crash-loop");
+    }
+
+    @Test
+    void namesTheOutageRatherThanAMoreSevereCondition() {
+        watching(Concern.LEADER)
+                .says(firing(Severity.PAGE).about("crash-loop"))
+                .says(firing(Severity.WARNING))
+                .shows(LEADER, NOT_READY, "leader-absent");
+    }
+
+    @Test
+    void isAffectedIfTheEvidenceShowsThatTheClusterServes() {
+        watching(Concern.LEADER)
+                .says(firing(Severity.PAGE).about("leader-multiple").with(Map.of(Figures.CLUSTER_SERVING, true)))
+                .shows(LEADER, AFFECTED, "leader-multiple");
+    }
+
+    @Test
+    void isOnlyAffectedWhileASecondaryConditionIsUnknown() {
+        Saying secondary = unknown("majority-unseen").about("leader-multiple");
+        watching(Concern.LEADER).says(secondary).at(600).says(ok()).shows(LEADER, AFFECTED, "majority-unseen");
+    }
+
+    @Test
+    void isNotReadyBeforeALeaderWasSeen() {
+        HealthScene scene = watching(Concern.LEADER).says(ok().about("leader-churn"));
+        scene.says(unknown("booting")).shows(LEADER, NOT_READY, "booting");
+        scene.at(2).says(unknown("leader-unknown")).shows(LEADER, NOT_READY, "not-looked-yet");
+        scene.at(4).says(pending()).shows(LEADER, NOT_READY, "leader-absent");
+        scene.at(6).says(ok()).isReady(LEADER);
+    }
+
+    @Test
+    void isNotReadyWhenEveryMemberIsDown() {
+        Saying down = firing(Severity.WARNING).about("member-down");
+        HealthScene scene =
+                watching(Concern.LEADER).says(ok().about("member-down").on("b"));
+        scene.says(down.on("a")).shows(LEADER, AFFECTED, "member-down");
+        scene.says(down.on("b")).shows(LEADER, NOT_READY, "member-down");
+    }
+
+    @Test
+    void stoppingTheFaultyMemberEndsItsOutage() {
+        HealthScene scene =
+                watching(Concern.LEADER).says(ok().about("data-diverged").on("b"));
+        scene.says(firing(Severity.PAGE).about("data-diverged").on("a")).shows(LEADER, NOT_READY, "data-diverged");
+        scene.says(unknown("member-hidden").about("data-diverged").on("a")).shows(LEADER, NOT_READY, "data-diverged");
+        scene.says(unknown("member-unseen").about("data-diverged").on("a")).shows(LEADER, AFFECTED, "data-diverged");
     }
 
     @Test
@@ -82,7 +152,7 @@ class HealthLedgerTest {
 
     @Test
     void isReadyWhileAConditionHasNotHeldForLongEnough() {
-        watching(Concern.LEADER).says(pending()).isReady(LEADER);
+        watching(Concern.LEADER).says(ok()).says(pending()).isReady(LEADER);
     }
 
     /** Whoever asks an agent that has just begun shall not be told for a quarter of a minute that a dead cluster is ready. */
@@ -159,7 +229,7 @@ class HealthLedgerTest {
 
     @Test
     void givesACommitteeThatBootsItsTimeAndNoMore() {
-        HealthScene scene = watching(Concern.LEADER).at(1).says(unknown("booting"));
+        HealthScene scene = watching(Concern.LEADER).says(ok()).at(1).says(unknown("booting"));
         scene.isReady(LEADER).aggregates(READY);
         scene.at(15).saysSince(second(1), unknown("booting")).isReady(LEADER);
         for (double second = 17; second < 121; second += 10) {
@@ -179,7 +249,7 @@ class HealthLedgerTest {
                 new ExpectedCluster(
                         "acme", Set.of(Concern.LEADER), true, HealthScene.MAXIMUM_AGE, Duration.ofSeconds(5)),
                 second(0));
-        scene.says(unknown("booting")).at(44).saysSince(second(0), unknown("booting"));
+        scene.says(ok()).says(unknown("booting")).at(44).saysSince(second(0), unknown("booting"));
         scene.shows(LEADER, AFFECTED, "booting").at(45).shows(LEADER, NOT_READY, "stale");
     }
 
@@ -192,15 +262,15 @@ class HealthLedgerTest {
         scene.at(600).says(lagging.on("server-1")).saysSince(second(1), booting.on("server-2"));
         scene.isReady("acme/raft");
         scene.saysSince(second(1), booting.on("server-1").after(VerdictState.OK));
-        scene.shows("acme/raft", NOT_READY, "stale");
+        scene.shows("acme/raft", AFFECTED, "booting");
     }
 
     @Test
     void countsFromWhenItStoppedToSeeHoweverLongOthersHadSpokenOfIt() {
         HealthScene scene = watching(Concern.LEADER).says(ok());
-        Saying fruitless = ok().about("election-fruitless");
-        scene.at(1).says(unknown("no-signal").about(fruitless.condition()));
-        scene.at(600).says(ok()).saysSince(second(1), unknown("majority-unseen").about(fruitless.condition()));
+        Saying quorum = ok().about("quorum-lost");
+        scene.says(quorum).at(1).says(unknown("no-signal").about(quorum.condition()));
+        scene.at(600).says(ok()).saysSince(second(1), unknown("majority-unseen").about(quorum.condition()));
         scene.isReady(LEADER);
         scene.at(614).says(ok()).isReady(LEADER);
         scene.at(616).shows(LEADER, AFFECTED, "majority-unseen");
@@ -253,7 +323,7 @@ class HealthLedgerTest {
     }
 
     @Test
-    void isStaleWhenNoMemberCanBeJudged() {
+    void isAffectedWhenLagIsUnknownForEveryMember() {
         HealthScene scene = watching(Concern.RAFT)
                 .says(ok().by(Concern.RAFT).about("member-lagging").on("server-1"));
         scene.at(300);
@@ -265,7 +335,7 @@ class HealthLedgerTest {
                             .about("member-lagging")
                             .on(member));
         }
-        scene.shows("acme/raft", NOT_READY, "stale");
+        scene.shows("acme/raft", AFFECTED, "stale-page");
     }
 
     @Test
@@ -331,9 +401,10 @@ class HealthLedgerTest {
     @Test
     void growsWorseWhenTheJudgeOfAWarningFallsSilent() {
         watching(Concern.LEADER)
-                .says(firing(Severity.WARNING))
+                .says(ok())
+                .says(firing(Severity.WARNING).about("leader-churn"))
                 .at(20)
-                .shows(LEADER, AFFECTED, "leader-absent")
+                .shows(LEADER, AFFECTED, "leader-churn")
                 .at(600)
                 .shows(LEADER, NOT_READY, "stale");
     }
@@ -384,7 +455,7 @@ class HealthLedgerTest {
         scene.at(9).saysSince(second(2), firing(Severity.WARNING));
         assertThat(scene.component(LEADER).since()).isEqualTo(second(2));
         assertThat(scene.component(LEADER).judgedAt()).isEqualTo(second(9));
-        scene.at(12).saysSince(second(2), firing(Severity.PAGE));
+        scene.at(12).saysSince(second(2), firing(Severity.PAGE).about("leader-multiple"));
         assertThat(scene.component(LEADER).since()).isEqualTo(second(12));
     }
 
@@ -446,7 +517,7 @@ class HealthLedgerTest {
             scene.says(ok().by(Concern.MEMBER).about("member-down").on("left-" + member));
         }
         scene.says(down.on("silent"));
-        scene.at(60).says(ok().by(Concern.MEMBER).about("crash-loop"));
+        scene.at(60).says(ok().by(Concern.MEMBER).about("member-down").on("running"));
         scene.shows("acme/member", AFFECTED, "member-down");
         assertThat(scene.component("acme/member").details()).containsEntry("subject", "silent");
     }

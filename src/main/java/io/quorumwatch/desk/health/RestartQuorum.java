@@ -1,0 +1,168 @@
+package io.quorumwatch.desk.health;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.state.Membership;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Reachability;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+
+/** Counts the voters that are certain to remain while one member restarts. Every doubt is resolved against the restart. */
+final class RestartQuorum {
+
+    private static final String LEARNER_ROLE = "learner";
+
+    private final ClusterSnapshot cluster;
+    private final ObservedMember target;
+    private final Membership membership;
+
+    /** Voters and learners, each once. */
+    private final List<ObservedMember> replicas;
+
+    RestartQuorum(ClusterSnapshot cluster, ObservedMember target) {
+        this.cluster = cluster;
+        this.target = target;
+        membership = cluster.state().membership();
+        replicas = cluster.state().members().stream()
+                .filter(member -> membership.group().contains(member.name())
+                        || (member.config().role().equals(LEARNER_ROLE)
+                                && !membership.duplicates().containsKey(member.name())))
+                .toList();
+    }
+
+    List<ObservedMember> replicas() {
+        return replicas;
+    }
+
+    List<ObservedMember> voters() {
+        return replicas.stream()
+                .filter(member -> membership.voters().contains(member.name()))
+                .toList();
+    }
+
+    /** Whether the member votes, or the evidence that it does not is weak. */
+    boolean mayVote(ObservedMember member) {
+        boolean doubtful = membership.listed()
+                ? member.identity() == null && membership.group().contains(member.name())
+                : member.signals().isFalse(Signal.LEARNER);
+        return membership.voters().contains(member.name()) || (doubtful && replicas.contains(member));
+    }
+
+    /** The number of votes, raised where metrics suggest more voters than the configuration does. */
+    int votes() {
+        if (membership.listed()) {
+            return membership.votes();
+        }
+        int known = replicas.stream()
+                .filter(ObservedMember::up)
+                .mapToInt(member -> member.status().knownIds().size())
+                .max()
+                .orElse(0);
+        int accountedFor = Math.max(replicas.size(), membership.votes() + replicas.size() - voters().size());
+        boolean maybePromoted = mayVote(target) && !membership.voters().contains(target.name());
+        return membership.votes() + Math.max(0, known - accountedFor) + (maybePromoted ? 1 : 0);
+    }
+
+    int majority() {
+        return ClusterTerms.majorityOf(votes());
+    }
+
+    int remaining() {
+        List<ObservedMember> serving = voters().stream()
+                .filter(voter -> !voter.equals(target) && participates(voter) && !failsClients(voter))
+                .toList();
+        int linksNeeded = majority() - 1;
+        long connected = serving.stream()
+                .filter(voter -> linksWithin(voter, serving) >= linksNeeded)
+                .count();
+        // If committee-size is lower than the number of apparent voters, some of them are learners.
+        int hiddenLearners = Math.max(0, voters().size() - membership.votes());
+        return (int) Math.max(0, connected - hiddenLearners);
+    }
+
+    /** Whether the target is certainly not running. A refused connection alone may just mean a wrong or closed metrics port. */
+    boolean targetIsDown() {
+        MemberReading latest = target.latest();
+        if (latest == null || !latest.provesProcessGone()) {
+            return false;
+        }
+        if (!mayVote(target)) {
+            return true;
+        }
+        List<ObservedMember> peers =
+                replicas.stream().filter(ObservedMember::up).toList();
+        return peers.isEmpty()
+                ? target.lastSuccess() != null
+                : peers.stream().allMatch(peer -> lacksTarget(peer, peers));
+    }
+
+    private boolean lacksTarget(ObservedMember peer, List<ObservedMember> responding) {
+        Boolean link = peer.linkTo(target);
+        return link != null
+                ? !link
+                : linkCount(peer)
+                        <= responding.stream()
+                                .filter(other -> mayBeLinked(peer, other))
+                                .count();
+    }
+
+    /** Whether a responding member's probes or metrics show that clients cannot use it. */
+    static boolean failsClients(ObservedMember member) {
+        MemberStatus status = member.status();
+        boolean alarmed = status.alarms() != null && !status.alarms().isEmpty();
+        return member.up()
+                && (Objects.equals(status.healthy(), false)
+                        || status.connectionFailed()
+                        || alarmed
+                        || member.signals().isTrue(Signal.DEGRADED)
+                        || member.signals().isTrue(Signal.UNREADY)
+                        || stoppedApplying(member));
+    }
+
+    private static boolean stoppedApplying(ObservedMember member) {
+        MemberReading previous = member.previousSuccess();
+        return previous != null
+                && member.increase(Signal.APPLIED_INDEX) == 0
+                && member.signals().get(Signal.APPLIED_INDEX)
+                        < previous.signals().get(Signal.COMMIT_INDEX);
+    }
+
+    MemberState role(ObservedMember member) {
+        return Objects.requireNonNull(cluster.members().get(member.name())).state();
+    }
+
+    private boolean participates(ObservedMember voter) {
+        return voter.up() && (role(voter) == MemberState.LEADER || role(voter) == MemberState.FOLLOWER);
+    }
+
+    /** A lower bound of the voter's links to the given members. A link that names no peer is assumed to lead elsewhere if it can. */
+    private double linksWithin(ObservedMember voter, List<ObservedMember> members) {
+        long named = members.stream()
+                .filter(peer -> Objects.equals(voter.linkTo(peer), true))
+                .count();
+        long elsewhere = replicas.stream()
+                .filter(peer -> !members.contains(peer) && mayBeLinked(voter, peer))
+                .filter(peer -> Objects.equals(voter.linkTo(peer), true)
+                        || peer.reachability(cluster.at()) != Reachability.REFUSED)
+                .count();
+        long possible =
+                members.stream().filter(peer -> mayBeLinked(voter, peer)).count();
+        int unwatched = Math.max(0, membership.size() - membership.group().size());
+        return Math.max((double) named, Math.min((double) possible, linkCount(voter) - (double) elsewhere - unwatched));
+    }
+
+    private static boolean mayBeLinked(ObservedMember member, ObservedMember peer) {
+        return !member.equals(peer) && !Objects.equals(member.linkTo(peer), false);
+    }
+
+    /** {@code NaN}, which fails every comparison, if the member does not report its links. */
+    private static double linkCount(ObservedMember member) {
+        return member.links().isEmpty()
+                ? member.signals().get(Signal.BONDS)
+                : Collections.frequency(member.links().values(), true);
+    }
+}
