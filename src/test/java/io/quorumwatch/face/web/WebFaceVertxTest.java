@@ -74,7 +74,7 @@ class WebFaceVertxTest {
 
     @Test
     void turnsTo503WithTheReasonAndBack() throws Exception {
-        site.says(Saying.firing(Severity.WARNING));
+        site.says(Saying.firing(Severity.WARNING).about("leader-churn"));
         assertThat(site.get("/health").statusCode()).isEqualTo(200);
         assertThat(site.json("/health").getString("status")).isEqualTo("affected");
         site.says(Saying.firing(Severity.PAGE));
