@@ -37,4 +37,12 @@ final class HiddenLeader {
         return member.signals().isFalse(Signal.HEARS_LEADER)
                 || member.signals().get(Signal.BONDS) <= view.bondsWithSeen(member, now);
     }
+
+    /** Whether so many voters report having no leader that the rest are no majority. With an even number of voters, half are enough. */
+    static boolean isRuledOut(Instant now, ClusterView view) {
+        int leaderless = view.count(member ->
+                !member.learns() && member.joined(now) && member.signals().isFalse(Signal.HEARS_LEADER));
+        return leaderless > 0
+                && view.votes() - leaderless < view.state().membership().majority();
+    }
 }

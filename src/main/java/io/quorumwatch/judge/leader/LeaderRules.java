@@ -125,7 +125,7 @@ public final class LeaderRules implements Rules {
         boolean proven = Leaderless.heard(view, now) || lastProgress.isAfter(now.minus(plan.staleAfter()));
         if (!leaders.isEmpty() || (blind == null && proven) || HiddenLeader.isUnwatched(now, view)) {
             findings.reportFalse(LEADER_ABSENT, null, evidence);
-        } else if (blind != null) {
+        } else if (blind != null && (proven || !HiddenLeader.isRuledOut(now, view))) {
             findings.reportUnknown(LEADER_ABSENT, null, blind, evidence);
         } else if (view.notTelling(Signal.LEADS, now) > 0) {
             findings.reportUnknown(LEADER_ABSENT, null, UnknownReason.LEADER_UNKNOWN, evidence);

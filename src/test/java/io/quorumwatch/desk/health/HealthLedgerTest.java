@@ -147,7 +147,9 @@ class HealthLedgerTest {
 
     @Test
     void isNotBotheredByWhatIsOnlyWorthKnowing() {
-        watching(Concern.LEADER).says(firing(Severity.INFO)).isReady(LEADER);
+        watching(Concern.LEADER)
+                .says(firing(Severity.INFO).about("attestation-expiring"))
+                .isReady(LEADER);
     }
 
     @Test
@@ -361,8 +363,12 @@ class HealthLedgerTest {
     @ValueSource(strings = {"no-signal", "member-unseen"})
     void doesNotCountWhatIsBlindByNatureOrSpokenOfElsewhere(String reason) {
         HealthScene scene = watching(Concern.ATTESTATION);
-        scene.at(1).says(unknown(reason).by(Concern.ATTESTATION)).isReady("acme/attestation");
-        scene.at(999).saysSince(second(1), unknown(reason).by(Concern.ATTESTATION));
+        scene.at(1)
+                .says(unknown(reason).about("attestation-expiring").by(Concern.ATTESTATION))
+                .isReady("acme/attestation");
+        scene.at(999)
+                .saysSince(
+                        second(1), unknown(reason).about("attestation-expiring").by(Concern.ATTESTATION));
         scene.isReady("acme/attestation");
     }
 
