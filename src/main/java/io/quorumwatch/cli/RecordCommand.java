@@ -37,13 +37,13 @@ import picocli.CommandLine.Option;
 /** {@code record}: writes down what an agent would see, for {@code replay}. */
 @Command(
         description = {
-            "Records every member's page and log as the agent would read them, until it is stopped.",
-            "One cluster is recorded into DIR itself, several into a directory each, DIR/CLUSTER; 'replay DIR' judges"
-                    + " either. Secrets are not recorded. Members are discovered once, at the beginning."
+            "Records every member's metrics, probe results and logs for 'replay', until stopped.",
+            "A single cluster is recorded into DIR, several into DIR/CLUSTER."
+                    + " Credentials are not recorded. Discovery runs once, at the start."
         },
         exitCodeList = {
-            "0:The time of --for is over, and everything is written",
-            "1:It could not be written",
+            "0:The --for duration elapsed and the recording is complete",
+            "1:The recording could not be written",
             ExitCode.USAGE_HELP,
             ExitCode.INTERRUPTED_HELP,
             ExitCode.TERMINATED_HELP
@@ -65,16 +65,16 @@ final class RecordCommand implements Callable<Integer> {
             names = "--to",
             required = true,
             paramLabel = "DIR",
-            description = "Where the recording goes; made when it is not there, and nothing in it is written over")
+            description = "Output directory; created if missing. Existing files are never overwritten")
     private @Nullable Path directory;
 
-    @Option(names = "--for", paramLabel = "DURATION", description = "Ends by itself after this time, such as 10m")
+    @Option(names = "--for", paramLabel = "DURATION", description = "Stop after this duration, for example 10m")
     private @Nullable String length;
 
     @Option(
             names = "--cluster",
             paramLabel = "NAME",
-            description = "Records this cluster; again for another; default: all")
+            description = "Record only this cluster; repeatable; default: all")
     private List<String> names = List.of();
 
     @Mixin
@@ -125,7 +125,7 @@ final class RecordCommand implements Callable<Integer> {
     }
 
     private void discovered(String watched, int members, List<String> problems) {
-        problems.forEach(problem -> remark(watched + ": members were not discovered from " + problem));
+        problems.forEach(problem -> remark(watched + ": discovery failed for " + problem));
     }
 
     private int record(AgentRun run, AgentConfig config, Profiles profiles, StopSignal signal, Duration time)
@@ -141,19 +141,19 @@ final class RecordCommand implements Callable<Integer> {
             String id = AgentRun.await(
                     run.vertx().deployVerticle(recorder),
                     START,
-                    failure -> CommandFailure.failed("the recording did not begin: " + failure));
+                    failure -> CommandFailure.failed("failed to start recording: " + failure));
             awaitEnd(recording, report, signal, time);
             Void ended = AgentRun.await(
                     run.vertx().undeploy(id),
                     STOP,
-                    failure -> CommandFailure.failed("the recording did not end: " + failure));
+                    failure -> CommandFailure.failed("failed to stop recording: " + failure));
         } finally {
             recording.close();
         }
         report.summary(recording.tally());
         Exception failure = recording.failure();
         if (failure != null) {
-            throw unwritable(failure, "; what was written until then can be replayed");
+            throw unwritable(failure, "; the data written so far can be replayed");
         }
         return ExitCode.OK;
     }
@@ -181,8 +181,7 @@ final class RecordCommand implements Callable<Integer> {
             cluster.members().stream()
                     .filter(member ->
                             member.logs() != null && member.logs().kind().equals("push"))
-                    .forEach(member -> remark(cluster.name() + "/" + member.name()
-                            + ": its log is pushed to the agent, and is not recorded"));
+                    .forEach(member -> remark(cluster.name() + "/" + member.name() + ": pushed logs are not recorded"));
         }
     }
 
@@ -200,9 +199,9 @@ final class RecordCommand implements Callable<Integer> {
                     directories, config.maintenance(), Runtime.getRuntime().maxMemory() / 8, clock);
         } catch (FileAlreadyExistsException occupied) {
             throw CommandFailure.failed(occupied.getFile()
-                    + " is there already, and is not written over; name another directory with --to");
+                    + " already exists and will not be overwritten; choose another directory with --to");
         } catch (IOException failure) {
-            throw unwritable(failure, "; name another directory with --to");
+            throw unwritable(failure, "; choose another directory with --to");
         }
     }
 

@@ -7,7 +7,10 @@ import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.replay.BadRecordingException;
 import io.quorumwatch.replay.RecordingFiles;
+import io.quorumwatch.replay.RecordingFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +43,7 @@ record RecordedParts(List<ClusterConfig> clusters, List<Maintenance> maintenance
         Set<Maintenance> maintenance = new LinkedHashSet<>();
         Map<Path, Set<String>> directories = new LinkedHashMap<>();
         for (Path part : parts(recording)) {
+            checkVersion(part);
             Path config = file == null ? configIn(part) : file;
             boolean isForAll = file == null || part.equals(recording);
             AgentConfig loaded = ConfigLoader.load(config, vocabulary);
@@ -50,8 +54,8 @@ record RecordedParts(List<ClusterConfig> clusters, List<Maintenance> maintenance
             Set<String> names = clusters.stream().map(ClusterConfig::name).collect(Collectors.toSet());
             if (all.stream().anyMatch(cluster -> names.contains(cluster.name()))) {
                 throw CommandFailure.failed(
-                        recording + ": holds several recordings of one cluster; to play them one after"
-                                + " another, name " + recording + "/*");
+                        recording + ": contains several recordings of one cluster; to replay them one after"
+                                + " another, use " + recording + "/*");
             }
             all.addAll(clusters);
             directories.put(part, names);
@@ -59,24 +63,36 @@ record RecordedParts(List<ClusterConfig> clusters, List<Maintenance> maintenance
         return new RecordedParts(all, List.copyOf(maintenance), directories);
     }
 
+    /** Comes before the configuration is loaded, which in a newer recording may have unknown keys. */
+    private static void checkVersion(Path recording) {
+        try {
+            RecordingFormat.check(recording);
+        } catch (BadRecordingException unsupported) {
+            throw CommandFailure.failed(String.valueOf(unsupported.getMessage()));
+        } catch (IOException failure) {
+            throw CommandFailure.failed(recording + ": cannot be read: " + DiskTrouble.of(failure));
+        }
+    }
+
     private static Path configIn(Path recording) {
         Path config = recording.resolve(RecordingFiles.CONFIG);
         if (!hasPages(recording)) {
-            throw CommandFailure.failed(recording + ": holds no " + RecordingFiles.PAGES);
+            throw CommandFailure.failed(recording + ": missing " + RecordingFiles.PAGES);
         }
         if (!Files.exists(config)) {
-            throw CommandFailure.failed(recording + ": holds no " + RecordingFiles.CONFIG
-                    + "; name the configuration of what was recorded with --config FILE");
+            throw CommandFailure.failed(recording + ": missing " + RecordingFiles.CONFIG
+                    + "; specify the configuration with --config FILE");
         }
         return config;
     }
 
     private static List<Path> parts(Path recording) {
-        if (hasPages(recording)) {
+        if (RecordingFormat.isRecording(recording)) {
             return List.of(recording);
         }
         try (Stream<Path> inside = Files.list(recording)) {
-            List<Path> parts = inside.filter(RecordedParts::hasPages).sorted().toList();
+            List<Path> parts =
+                    inside.filter(RecordingFormat::isRecording).sorted().toList();
             return parts.isEmpty() ? List.of(recording) : parts;
         } catch (IOException unreadable) {
             return List.of(recording);

@@ -62,10 +62,12 @@ final class RecordingReport {
             console.err().print(RENEW + CLEAR);
             console.err().flush();
         }
-        console.out().println(text(tally) + "; judge it with: quorumwatch replay " + directory);
+        console.out().println(text(tally) + "; evaluate it with: quorumwatch replay " + directory);
         if (tally.lostLooks() + tally.lostLines() > 0) {
             int unused = new Complaints(console)
-                    .say(lost(tally).substring(2) + ": the disk was too slow, or pages too large", ExitCode.OK);
+                    .say(
+                            lost(tally).substring(2) + ": the disk was too slow, or responses were too large",
+                            ExitCode.OK);
         }
     }
 
@@ -74,15 +76,15 @@ final class RecordingReport {
                 clusters.stream().mapToInt(cluster -> cluster.members().size()).sum();
         return Counted.of(members, "member") + " recorded for "
                 + DurationText.format(Duration.ofSeconds(passed().toSeconds()))
-                + ": " + Counted.of(tally.looks(), "look") + ", " + tally.failedLooks() + " of them failed, "
-                + Counted.of(tally.lines(), "line") + " of logs, " + megabytes(tally.bytes()) + " MB";
+                + ": " + Counted.of(tally.looks(), "scrape") + ", " + tally.failedLooks() + " of them failed, "
+                + Counted.of(tally.lines(), "log line") + ", " + megabytes(tally.bytes()) + " MB";
     }
 
     private static String lost(Tally tally) {
         return tally.lostLooks() + tally.lostLines() == 0
                 ? ""
-                : ", " + Counted.of(tally.lostLooks(), "look") + " and " + Counted.of(tally.lostLines(), "line")
-                        + " of logs left out";
+                : ", " + Counted.of(tally.lostLooks(), "scrape") + " and " + Counted.of(tally.lostLines(), "log line")
+                        + " dropped";
     }
 
     private static String megabytes(long bytes) {

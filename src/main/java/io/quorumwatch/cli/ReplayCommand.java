@@ -1,15 +1,10 @@
 package io.quorumwatch.cli;
 
 import io.quorumwatch.bus.BusMessage;
-import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.JsonForm;
-import io.quorumwatch.bus.RankedCause;
-import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Complaints;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
-import io.quorumwatch.cli.console.JsonLines;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.InvalidConfigException;
@@ -22,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -35,7 +29,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code replay}: judges recordings in virtual time. */
 @Command(
-        description = "Judges recordings in virtual time and prints every change of a verdict and of an incident.",
+        description = "Evaluates recordings in virtual time and prints every verdict and incident change.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {ExitCode.OK_HELP, ExitCode.FAILED_HELP, ExitCode.USAGE_HELP})
@@ -43,29 +37,32 @@ final class ReplayCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Parameters(
-            arity = "1..*",
-            paramLabel = "DIR",
-            description = "Recordings, played one after another; the clusters of one are judged together")
+    @Parameters(arity = "1..*", paramLabel = "DIR", description = "Recording directories, replayed in order")
     private List<Path> directories = List.of();
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The configuration; default: quorumwatch.yaml of each recording")
+            description = "Configuration file; default: the recording's quorumwatch.yaml")
     private @Nullable Path file;
 
-    @Option(names = "--no-logs", description = "Replays the pages alone")
+    @Option(names = "--no-logs", description = "Ignore the recorded logs")
     private boolean noLogs;
 
-    @Option(names = "--only-documented", description = "Shows only the families that the operators' documents promise")
+    @Option(names = "--only-documented", description = "Use only the metric families that the watched system documents")
     private boolean onlyDocumented;
 
-    @Option(names = "--hide", paramLabel = "REGEX", description = "Hides families in whose name this is found")
+    @Option(names = "--hide", paramLabel = "REGEX", description = "Ignore metric families whose name contains a match")
     private @Nullable String hide;
 
-    @Option(names = "--readings", description = "Also prints what each look said")
+    @Option(names = "--readings", description = "Also print the result of each scrape (JSON format only)")
     private boolean readings;
+
+    @Option(names = "--health", description = "Also print each change of a cluster's health")
+    private boolean health;
+
+    @Option(names = "--restart-advice", description = "Also print each change of the restart advice for a member")
+    private boolean advice;
 
     @Mixin
     private OutputFormat format = new OutputFormat();
@@ -79,21 +76,27 @@ final class ReplayCommand implements Callable<Integer> {
         Replay.Sight sight = new Replay.Sight(onlyDocumented, pattern(), !noLogs);
         Profiles profiles = Profiles.load();
         ConfigVocabulary vocabulary = Commands.vocabulary(profiles);
-        Consumer<BusMessage> printer = printer();
+        ReplayPrinter printer = new ReplayPrinter(console, format.isJson());
         for (Path directory : directories) {
             Path recording = directory.toAbsolutePath().normalize();
             if (!Files.isDirectory(recording)) {
                 throw CommandFailure.failed(
-                        directory + ": no such directory; name one that holds " + RecordingFiles.PAGES);
+                        directory + ": no such directory; expected a recording directory with " + RecordingFiles.PAGES);
             }
             RecordedParts parts = RecordedParts.in(recording, file, vocabulary);
             Replay replay = new Replay(parts.clusters(), profiles, sight);
             replay.declare(parts.maintenance());
             if (readings) {
-                replay.showReadings(printer);
+                replay.showReadings(printer::message);
+            }
+            if (health) {
+                replay.showHealth(printer::health);
+            }
+            if (advice) {
+                replay.showAdvice(printer::advice);
             }
             replay.showRemarks(remark -> say(directory + ": " + remark));
-            play(replay, directory, parts, printer);
+            play(replay, directory, parts, printer::message);
         }
         return ExitCode.OK;
     }
@@ -104,7 +107,7 @@ final class ReplayCommand implements Callable<Integer> {
         } catch (BadRecordingException bad) {
             throw CommandFailure.failed(String.valueOf(bad.getMessage()));
         } catch (NoSuchFileException missing) {
-            throw CommandFailure.failed(shown + ": holds no " + RecordingFiles.PAGES);
+            throw CommandFailure.failed(shown + ": missing " + RecordingFiles.PAGES);
         } catch (IOException failure) {
             throw CommandFailure.failed(shown + ": cannot be read: " + failure.getMessage());
         }
@@ -121,34 +124,5 @@ final class ReplayCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "--hide: found '" + hide + "', expected a regular expression: " + bad.getDescription());
         }
-    }
-
-    private Consumer<BusMessage> printer() {
-        if (format.isJson()) {
-            JsonLines lines = new JsonLines(console.out());
-            return message -> lines.write(JsonForm.of(message));
-        }
-        return message -> {
-            if (message instanceof Verdict verdict && verdict.state() != verdict.previous()) {
-                console.out().println(text(verdict));
-            } else if (message instanceof Incident incident) {
-                console.out().println(text(incident));
-            }
-        };
-    }
-
-    private static String text(Incident incident) {
-        RankedCause cause = incident.firstCause();
-        return incident.at() + " " + incident.watched() + " incident " + incident.id() + " "
-                + incident.state().word() + " " + incident.severity().word().toUpperCase(Locale.ROOT) + ": "
-                + cause.cause() + (cause.subjects().isEmpty() ? "" : " of " + String.join(", ", cause.subjects()))
-                + " (" + cause.likelihood().word().replace('_', ' ') + "); next: " + cause.next();
-    }
-
-    private static String text(Verdict verdict) {
-        String about = verdict.subject() == null ? "" : " of " + verdict.subject();
-        String loud = verdict.firing() ? " " + verdict.severity().word().toUpperCase(Locale.ROOT) : "";
-        return verdict.at() + " " + verdict.watched() + " " + verdict.condition() + about + ": "
-                + verdict.previous().word() + " -> " + verdict.state().word() + loud + " " + verdict.evidence();
     }
 }

@@ -90,7 +90,7 @@ final class LookParser {
             return Duration.ZERO;
         }
         if (!took.isNumber() || took.asDouble() > LONGEST_WAIT.toMillis()) {
-            throw bad(line, "needs as \"took\" milliseconds, at most a day of them");
+            throw bad(line, "needs \"took\" in milliseconds, at most one day");
         }
         return Duration.ofMillis(Math.max(0, took.asLong()));
     }
@@ -101,11 +101,11 @@ final class LookParser {
             return failure(error.asText());
         }
         if (!error.isMissingNode() && !error.isNull()) {
-            throw bad(line, "needs as \"error\" a word");
+            throw bad(line, "needs \"error\" to be a string");
         }
         boolean hasPage = node.path("status").asInt() == 200;
         if (!node.path("status").isNumber() || !(hasPage ? node.path("body").isTextual() : node.has("body"))) {
-            throw bad(line, "needs \"status\" (a number) and \"body\" (a text), or \"error\"");
+            throw bad(line, "needs \"status\" (a number) and \"body\" (a string), or \"error\"");
         }
         return ScrapeFailure.ofStatus(node.path("status").asInt());
     }

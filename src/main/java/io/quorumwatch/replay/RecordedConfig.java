@@ -1,11 +1,16 @@
 package io.quorumwatch.replay;
 
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.Urls;
+import io.quorumwatch.profile.Profiles;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Duration;
@@ -39,14 +44,21 @@ final class RecordedConfig {
         keys.put("poll-every", DurationText.format(cluster.pollEvery()));
         keys.put("scrape-timeout", DurationText.format(cluster.scrapeTimeout()));
         keys.put("critical", cluster.critical());
+        ClusterOptions settings = cluster.options();
+        if (!settings.equals(ClusterOptions.DEFAULTS)) {
+            keys.put("probe-every", settings.probeEvery() == null ? "off" : DurationText.format(settings.probeEvery()));
+            keys.put("reconnect-every", DurationText.format(settings.reconnectEvery()));
+            keys.put("not-ready-on-page", settings.notReadyOnPage());
+        }
         Map<String, Object> parameters = new TreeMap<>();
         cluster.parameters()
                 .values()
                 .forEach((name, value) ->
                         parameters.put(name, value instanceof Duration time ? DurationText.format(time) : value));
         keys.put("parameters", parameters);
+        Catalogue catalogue = Profiles.load().profile(cluster).catalogue();
         Map<String, Object> thresholds = new TreeMap<>();
-        cluster.thresholds().forEach((key, override) -> thresholds.put(key, threshold(override)));
+        cluster.thresholds().forEach((key, override) -> thresholds.put(key, threshold(override, catalogue.rule(key))));
         keys.put("thresholds", thresholds);
         keys.put(
                 "members",
@@ -55,6 +67,9 @@ final class RecordedConfig {
         options.setDefaultFlowStyle(DumperOptions.FlowStyle.AUTO);
         options.setSplitLines(false);
         Map<String, Object> file = new LinkedHashMap<>();
+        if (cluster.userProfile() != null) {
+            file.put("profile-files", List.copyOf(profileFiles(cluster).keySet()));
+        }
         file.put("clusters", List.of(keys));
         List<Map<String, Object>> works = new ArrayList<>();
         for (Maintenance work : declared) {
@@ -72,6 +87,19 @@ final class RecordedConfig {
         return new Yaml(options).dump(file);
     }
 
+    /** The text of each file of the cluster's user profile, by its path in the recording. */
+    static Map<String, String> profileFiles(ClusterConfig cluster) {
+        Map<String, String> files = new LinkedHashMap<>();
+        if (cluster.userProfile() != null) {
+            // The file name is the profile's default name, so it is kept; the directories keep equal names apart.
+            cluster.userProfile()
+                    .files()
+                    .forEach(file -> files.put(
+                            "profiles/" + (files.size() + 1) + "/" + file.path().getFileName(), file.text()));
+        }
+        return files;
+    }
+
     private static Map<String, Object> work(Maintenance work, String cluster, List<String> members) {
         Map<String, Object> keys = new LinkedHashMap<>();
         keys.put("clusters", List.of(cluster));
@@ -87,17 +115,23 @@ final class RecordedConfig {
         return keys;
     }
 
-    private static Object threshold(ThresholdOverride override) {
+    private static Object threshold(ThresholdOverride override, @Nullable ThresholdRule rule) {
         if (!override.enabled()) {
             return "off";
         }
-        if (override.limit() != null) {
-            return new BigDecimal(override.limit().toString()).toPlainString();
+        String limit = override.limit() == null
+                ? null
+                : BigDecimal.valueOf(override.limit()).toPlainString();
+        if (limit != null && rule == null) {
+            return limit;
         }
         if (override.first() != null) {
             return DurationText.format(override.first());
         }
         Map<String, Object> holds = new LinkedHashMap<>();
+        if (limit != null && rule != null) {
+            holds.put(rule.comparison().operator(), limit);
+        }
         putHold(holds, "warning", override.warning());
         putHold(holds, "page", override.page());
         putHold(holds, "clear-after", override.clearAfter());
@@ -123,17 +157,18 @@ final class RecordedConfig {
         return keys;
     }
 
-    /** A query may hold a token, and is the whole difference between members behind one gateway. */
+    /** The redacted parts may be the only difference between members behind one gateway, and addresses must stay distinct. */
     private static String address(URI metrics, String member) {
-        String text = metrics.toString();
-        int query = text.indexOf('?');
-        return query < 0 ? text : text.substring(0, query) + "?member=" + member;
+        String redacted = Urls.redact(metrics);
+        return redacted.equals(metrics.toString())
+                ? redacted
+                : redacted.replaceFirst("[?#].*", "") + "?member=" + member;
     }
 
     /** Next steps name the unit to look at; what was a file, or was pushed, is the recording's own file now. */
     private static Map<String, Object> logs(LogSource source, String member) {
         return source.settings().containsKey("unit")
-                ? Map.of(source.kind(), new TreeMap<>(source.settings()))
+                ? Map.of(source.kind(), new TreeMap<>(source.displaySettings()))
                 : Map.of("file", RecordingFiles.logOf(member));
     }
 }

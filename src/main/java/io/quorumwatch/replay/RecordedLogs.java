@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +16,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the {@code <member>.log} files of a recording side by side, in the order of the lines' own times, holding one line of each.
+ * Reads the {@code <member>.log} files of a recording side by side, holding one line of each. Lines are ordered by when they were read, or by
+ * their own timestamps if that was not recorded.
  *
  * <p>Bytes that are no UTF-8 become replacement characters, and what a line has beyond {@value #LONGEST_LINE} characters is left
  * out, as in a living agent.
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordedLogs implements Closeable {
 
     private static final int LONGEST_LINE = 1 << 16;
+    private static final Pattern EPOCH_MILLIS = Pattern.compile("\\d{1,14}");
 
     private final List<MemberLog> logs = new ArrayList<>();
     private final PriorityQueue<MemberLog> next =
@@ -85,6 +89,7 @@ public final class RecordedLogs implements Closeable {
     public void close() throws IOException {
         for (MemberLog log : logs) {
             log.reader.close();
+            log.readTimes.close();
         }
     }
 
@@ -93,11 +98,16 @@ public final class RecordedLogs implements Closeable {
 
         private final String member;
         private final BufferedReader reader;
+        private final BufferedReader readTimes;
         private Instant at = Instant.MIN;
         private String text = "";
 
         private MemberLog(String member, Path file) throws IOException {
             this.member = member;
+            Path times = file.resolveSibling(RecordingFiles.readTimesOf(member));
+            this.readTimes = Files.isRegularFile(times)
+                    ? Files.newBufferedReader(times, StandardCharsets.ISO_8859_1)
+                    : new BufferedReader(Reader.nullReader());
             this.reader = new BufferedReader(
                     new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8), 1 << 16);
         }
@@ -108,8 +118,11 @@ public final class RecordedLogs implements Closeable {
 
         /** Takes the next line up. Lines before the first that tells its time are left out: nobody can say when they were written. */
         private boolean advance() throws IOException {
-            for (String line = readLine(); line != null; line = readLine()) {
-                Instant written = LineParser.parse(line).at();
+            for (String line = readLine(reader); line != null; line = readLine(reader)) {
+                String readAt = readLine(readTimes);
+                Instant written = readAt != null && EPOCH_MILLIS.matcher(readAt).matches()
+                        ? Instant.ofEpochMilli(Long.parseLong(readAt))
+                        : LineParser.parse(line).at();
                 if (written != null && written.isAfter(at)) {
                     at = written;
                 }
@@ -121,7 +134,7 @@ public final class RecordedLogs implements Closeable {
             return false;
         }
 
-        private @Nullable String readLine() throws IOException {
+        private static @Nullable String readLine(BufferedReader reader) throws IOException {
             StringBuilder line = new StringBuilder(256);
             int read = reader.read();
             if (read < 0) {

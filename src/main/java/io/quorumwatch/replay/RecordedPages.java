@@ -64,6 +64,7 @@ public final class RecordedPages implements Closeable {
      * @throws BadRecordingException when they are not compressed
      */
     public RecordedPages(Path directory) throws IOException {
+        RecordingFormat.check(directory);
         file = directory.resolve(RecordingFiles.PAGES);
         bytes = new WhatIsThere(open(file));
         reader = new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8));

@@ -15,4 +15,9 @@ public final class RecordingFiles {
     static String logOf(String member) {
         return member + ".log";
     }
+
+    /** When each line of that log was read, in epoch milliseconds, one per line. Optional. */
+    static String readTimesOf(String member) {
+        return logOf(member) + ".times";
+    }
 }

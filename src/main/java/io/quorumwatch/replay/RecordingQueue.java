@@ -198,7 +198,7 @@ public final class RecordingQueue implements AutoCloseable {
         try {
             thread.join(LONGEST_CLOSE.toMillis());
             if (thread.isAlive()) {
-                failure = new IOException("the disk has not taken it within " + LONGEST_CLOSE.toSeconds() + " s");
+                failure = new IOException("the write did not finish within " + LONGEST_CLOSE.toSeconds() + " s");
             }
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();

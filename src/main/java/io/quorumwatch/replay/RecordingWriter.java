@@ -63,8 +63,11 @@ final class RecordingWriter implements Closeable {
                 cluster.scrapeTimeout().plus(LATE));
         Files.createDirectories(directory);
         refuseOccupied(directory, cluster);
-        try (OutputStream config = create(RecordingFiles.CONFIG)) {
-            config.write(RecordedConfig.of(cluster, declared).getBytes(StandardCharsets.UTF_8));
+        writeFile(RecordingFormat.FILE, RecordingFormat.manifest());
+        writeFile(RecordingFiles.CONFIG, RecordedConfig.of(cluster, declared));
+        for (Map.Entry<String, String> profile :
+                RecordedConfig.profileFiles(cluster).entrySet()) {
+            writeFile(profile.getKey(), profile.getValue());
         }
         pages = new PagesWriter(create(RecordingFiles.PAGES));
         pages.flush();
@@ -72,12 +75,22 @@ final class RecordingWriter implements Closeable {
 
     /** Fails when the directory has a file that the recording of this cluster would write. */
     static void refuseOccupied(Path directory, ClusterConfig cluster) throws FileAlreadyExistsException {
-        List<String> names = new ArrayList<>(List.of(RecordingFiles.PAGES, RecordingFiles.CONFIG));
+        List<String> names =
+                new ArrayList<>(List.of(RecordingFiles.PAGES, RecordingFiles.CONFIG, RecordingFormat.FILE));
+        names.addAll(RecordedConfig.profileFiles(cluster).keySet());
+        cluster.members().forEach(member -> names.add(RecordingFiles.readTimesOf(member.name())));
         cluster.members().forEach(member -> names.add(RecordingFiles.logOf(member.name())));
         for (String name : names) {
             if (Files.exists(directory.resolve(name))) {
                 throw new FileAlreadyExistsException(directory.resolve(name).toString());
             }
+        }
+    }
+
+    private void writeFile(String name, String text) throws IOException {
+        Files.createDirectories(directory.resolve(name).toAbsolutePath().getParent());
+        try (OutputStream file = create(name)) {
+            file.write(text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -95,22 +108,23 @@ final class RecordingWriter implements Closeable {
 
     /** From now on the member's log is read; that it says nothing means something then. */
     void follow(String member) throws IOException {
-        OutputStream unused = log(member);
+        OutputStream unused = log(RecordingFiles.logOf(member));
     }
 
     /** Writes a line of the member's log. One that does not tell its time gets that at which it was read, as a container runtime writes it. */
     void add(String member, String line, Instant readAt) throws IOException {
         String one = line.replace('\n', ' ');
         String dated = LineParser.parse(one).at() == null ? readAt + " stdout F " + one : one;
-        log(member).write((dated + '\n').getBytes(StandardCharsets.UTF_8));
+        log(RecordingFiles.readTimesOf(member)).write((readAt.toEpochMilli() + "\n").getBytes(StandardCharsets.UTF_8));
+        log(RecordingFiles.logOf(member)).write((dated + '\n').getBytes(StandardCharsets.UTF_8));
         flushed = false;
     }
 
-    private OutputStream log(String member) throws IOException {
-        OutputStream log = logs.get(member);
+    private OutputStream log(String file) throws IOException {
+        OutputStream log = logs.get(file);
         if (log == null) {
-            log = new BufferedOutputStream(create(RecordingFiles.logOf(member)), 1 << 16);
-            logs.put(member, log);
+            log = new BufferedOutputStream(create(file), 1 << 16);
+            logs.put(file, log);
         }
         return log;
     }

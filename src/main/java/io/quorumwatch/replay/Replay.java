@@ -203,8 +203,8 @@ public final class Replay {
                 .flatMap(cluster -> cluster.membersWithLogs().stream())
                 .distinct()
                 .filter(reel::lacksLogOf)
-                .forEach(member -> remarks.accept("holds no " + place + RecordingFiles.logOf(member) + ", so " + member
-                        + " was judged without its log"));
+                .forEach(member -> remarks.accept("missing " + place + RecordingFiles.logOf(member) + ", so " + member
+                        + " was evaluated without its log"));
     }
 
     private Set<String> memberNames(Set<String> watched) {

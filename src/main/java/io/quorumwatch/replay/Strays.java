@@ -25,21 +25,20 @@ final class Strays {
     /** Says what there was. */
     void remark(boolean begun, List<Reel> reels, Consumer<? super String> remarks) {
         if (!begun) {
-            remarks.accept("holds no look and no line of a log, so nothing was judged");
+            remarks.accept("contains no scrapes or log lines, so nothing was evaluated");
         }
         if (looks > 0) {
-            remarks.accept(looks + " looks were left out: the configuration has no member " + names());
+            remarks.accept(looks + " scrapes were skipped: the configuration has no member " + names());
         }
         if (reels.stream().anyMatch(Reel::isCutOff)) {
-            remarks.accept("was not finished, so the last looks may be missing");
+            remarks.accept("is truncated, so the last scrapes may be missing");
         }
         if (reels.stream().anyMatch(Reel::isCutShort)) {
-            remarks.accept("goes on in logs for long after the last look, and was judged until then");
+            remarks.accept("log lines written long after the last scrape were ignored");
         }
         long misplaced = reels.stream().mapToLong(Reel::misplaced).sum();
         if (misplaced > 0) {
-            remarks.accept(misplaced + " looks were left out: " + RecordingFiles.PAGES
-                    + " has them behind later ones of the same member");
+            remarks.accept(misplaced + " scrapes were skipped: " + RecordingFiles.PAGES + " has them out of order");
         }
     }
 

@@ -147,8 +147,8 @@ class RecordCommandVertxTest {
         assertThat(again.errLines())
                 .singleElement()
                 .asString()
-                .contains("r/pages.jsonl.gz is there already")
-                .endsWith("name another directory with --to");
+                .contains("r/pages.jsonl.gz already exists")
+                .endsWith("choose another directory with --to");
     }
 
     @Test
@@ -181,6 +181,6 @@ class RecordCommandVertxTest {
         Ended ended = record(cluster("kv", FakeMember.start(vertx, LEADER)));
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines()).singleElement().asString().contains("/r is there already");
+        assertThat(ended.errLines()).singleElement().asString().contains("/r already exists");
     }
 }

@@ -35,7 +35,7 @@ class ReplayCommandTest {
         assertThat(ended.errLines())
                 .singleElement()
                 .asString()
-                .contains("3 looks")
+                .contains("3 scrapes")
                 .endsWith("no member server-9, x?y");
     }
 
@@ -43,7 +43,7 @@ class ReplayCommandTest {
     void anEmptyRecordingIsSaid() throws IOException {
         Ended ended = replay();
         assertThat(ended.code()).isEqualTo(ExitCode.OK);
-        assertThat(ended.errLines()).singleElement().asString().contains("nothing was judged");
+        assertThat(ended.errLines()).singleElement().asString().contains("nothing was evaluated");
     }
 
     @Test
@@ -59,7 +59,7 @@ class ReplayCommandTest {
     void looksOutOfOrderAreSaid() throws IOException {
         Ended ended = replay(look(60_000, "a"), look(75_000, "a"), look(1_000, "a"));
         assertThat(ended.code()).isEqualTo(ExitCode.OK);
-        assertThat(ended.errLines()).singleElement().asString().contains("1 looks were left out");
+        assertThat(ended.errLines()).singleElement().asString().contains("1 scrapes were skipped");
     }
 
     @Test
@@ -85,9 +85,9 @@ class ReplayCommandTest {
         assertThat(ended.out()).doesNotContain("lost.log");
         assertThat(ended.errLines())
                 .containsExactly(
-                        "quorumwatch: " + recording + ": holds no lost.log, so lost was judged without its log",
+                        "quorumwatch: " + recording + ": missing lost.log, so lost was evaluated without its log",
                         "quorumwatch: " + recording
-                                + ": holds no never-asked.log, so never-asked was judged without its log");
+                                + ": missing never-asked.log, so never-asked was evaluated without its log");
         assertThat(CliHarness.ofProgram()
                         .run("replay", "--no-logs", recording.toString())
                         .err())
@@ -102,7 +102,7 @@ class ReplayCommandTest {
                         + "1970-01-01T00:05:00Z  INFO zipnet_node::roles::common: shutting down\n");
         Ended ended = replay(look(1_000, "a"), look(2_000, "a"));
         assertThat(ended.out()).contains("watcher-blind").doesNotContain("\"state\":\"firing\"");
-        assertThat(ended.errLines()).singleElement().asString().contains("long after the last look");
+        assertThat(ended.errLines()).singleElement().asString().contains("long after the last scrape");
     }
 
     @Test
@@ -134,7 +134,32 @@ class ReplayCommandTest {
         }
         Ended ended = CliHarness.ofProgram().run("replay", recording.toString());
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines()).singleElement().asString().endsWith("name " + recording + "/*");
+        assertThat(ended.errLines()).singleElement().asString().endsWith("use " + recording + "/*");
+    }
+
+    @Test
+    void printsHealthAndRestartAdviceOnRequestOnly() throws IOException {
+        Ended plain = replay(look(1_000, "a"), look(2_000, "a"));
+        Ended json = CliHarness.ofProgram()
+                .run("replay", "--health", "--restart-advice", "--format=json", recording.toString());
+
+        assertThat(json.outLines()).containsSubsequence(plain.outLines());
+        assertThat(json.out()).contains("\"kind\":\"health\"", "\"kind\":\"restart_advice\"");
+        assertThat(plain.out()).doesNotContain("\"kind\":\"health\"", "restart_advice");
+        assertThat(CliHarness.ofProgram()
+                        .run("replay", "--health", "--restart-advice", recording.toString())
+                        .out())
+                .contains("acme health: ready", "acme restart of a: NOT safe");
+    }
+
+    @Test
+    void rejectsANewerFormatBeforeReadingAnythingElse() throws IOException {
+        Files.writeString(recording.resolve("recording.json"), "{\"format_version\": 2}");
+
+        Ended ended = CliHarness.ofProgram().run("replay", recording.toString());
+
+        assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
+        assertThat(ended.errLines()).singleElement().asString().contains("format version 2", "Upgrade");
     }
 
     private Ended replay(String... lines) throws IOException {

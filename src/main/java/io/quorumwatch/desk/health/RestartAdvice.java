@@ -5,6 +5,7 @@ import io.quorumwatch.catalogue.ConditionText;
 import io.quorumwatch.catalogue.RestartPolicy;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Whether a member can be restarted now, and why. Missing evidence counts against a restart.
@@ -103,5 +104,26 @@ public record RestartAdvice(
                         .replace("{voters}", Integer.toString(voters))
                         .replace("{majority}", Integer.toString(majority)),
                 name);
+    }
+
+    /** The advice under its JSON field names. */
+    public Map<String, Object> fields() {
+        return Map.of(
+                "safe",
+                safe,
+                "reason",
+                reason.word(),
+                "blocking",
+                blocking,
+                "failure_tolerance",
+                failureTolerance,
+                "voters",
+                voters,
+                "majority",
+                majority,
+                "remaining",
+                remaining,
+                "leads",
+                leads);
     }
 }

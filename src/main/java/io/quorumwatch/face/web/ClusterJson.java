@@ -128,15 +128,8 @@ final class ClusterJson {
         Map<String, Object> json = new TreeMap<>();
         json.put("cluster", cluster.name());
         json.put("member", member);
-        json.put("safe", advice.safe());
-        json.put("reason", advice.reason().word());
+        json.putAll(advice.fields());
         json.put("message", advice.message(cluster, member));
-        json.put("blocking", advice.blocking());
-        json.put("failure_tolerance", advice.failureTolerance());
-        json.put("voters", advice.voters());
-        json.put("majority", advice.majority());
-        json.put("remaining", advice.remaining());
-        json.put("leads", advice.leads());
         put(json, "generated_at", JsonForm.time(now));
         return json;
     }

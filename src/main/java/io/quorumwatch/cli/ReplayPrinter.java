@@ -1,0 +1,98 @@
+package io.quorumwatch.cli;
+
+import io.quorumwatch.bus.BusMessage;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.cli.console.Console;
+import io.quorumwatch.cli.console.JsonLines;
+import io.quorumwatch.desk.health.RestartAdvice;
+import io.quorumwatch.replay.AdviceChange;
+import io.quorumwatch.replay.HealthChange;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the results of a replay as text or JSON lines. */
+final class ReplayPrinter {
+
+    private final Console console;
+    private final @Nullable JsonLines json;
+
+    ReplayPrinter(Console console, boolean asJson) {
+        this.console = console;
+        json = asJson ? new JsonLines(console.out()) : null;
+    }
+
+    void message(BusMessage message) {
+        if (json != null) {
+            json.write(JsonForm.of(message));
+        } else if (message instanceof Verdict verdict && verdict.state() != verdict.previous()) {
+            console.out().println(text(verdict));
+        } else if (message instanceof Incident incident) {
+            console.out().println(text(incident));
+        }
+    }
+
+    void health(HealthChange change) {
+        String status = change.status().word();
+        print(
+                "health",
+                change.at(),
+                change.watched(),
+                Map.of("status", status, "reasons", change.reasons()),
+                "health: " + status + (change.reasons().isEmpty() ? "" : " " + change.reasons()));
+    }
+
+    void advice(AdviceChange change) {
+        RestartAdvice advice = change.advice();
+        Map<String, Object> fields = new TreeMap<>(advice.fields());
+        fields.put("member", change.member());
+        print(
+                "restart_advice",
+                change.at(),
+                change.watched(),
+                fields,
+                "restart of " + change.member() + (advice.safe() ? ": safe (" : ": NOT safe (")
+                        + advice.reason().word()
+                        + (advice.blocking().isEmpty() ? "" : ": " + String.join(", ", advice.blocking())) + "), "
+                        + advice.remaining() + " of " + advice.voters() + " voters remain");
+    }
+
+    private void print(String kind, Instant at, String cluster, Map<String, Object> fields, String text) {
+        if (json == null) {
+            console.out().println(at + " " + cluster + " " + text);
+            return;
+        }
+        Map<String, Object> line = new TreeMap<>(fields);
+        line.putAll(Map.of(
+                "kind",
+                kind,
+                "at",
+                Objects.requireNonNull(JsonForm.time(at)),
+                "watched",
+                cluster,
+                "schema_version",
+                JsonForm.SCHEMA_VERSION));
+        json.write(line);
+    }
+
+    private static String text(Incident incident) {
+        RankedCause cause = incident.firstCause();
+        return incident.at() + " " + incident.watched() + " incident " + incident.id() + " "
+                + incident.state().word() + " " + incident.severity().word().toUpperCase(Locale.ROOT) + ": "
+                + cause.cause() + (cause.subjects().isEmpty() ? "" : " of " + String.join(", ", cause.subjects()))
+                + " (" + cause.likelihood().word().replace('_', ' ') + "); next: " + cause.next();
+    }
+
+    private static String text(Verdict verdict) {
+        String about = verdict.subject() == null ? "" : " of " + verdict.subject();
+        String severity = verdict.firing() ? " " + verdict.severity().word().toUpperCase(Locale.ROOT) : "";
+        return verdict.at() + " " + verdict.watched() + " " + verdict.condition() + about + ": "
+                + verdict.previous().word() + " -> " + verdict.state().word() + severity + " " + verdict.evidence();
+    }
+}
