@@ -65,13 +65,14 @@ class RecordingQueueTest {
     }
 
     @Test
-    void linesAreReadBackWithTheirOwnTimesAndOthersWithThatAtWhichTheyWereRead() throws IOException {
+    void linesKeepTheirOwnTimesIfTheReadTimesAreMissing() throws IOException {
         String dated = "2026-04-18T21:33:01Z  INFO zipnet: hello";
         try (RecordingQueue queue = queue(PLENTY)) {
             queue.follow("kv", "b");
             queue.add("kv", "a", "what\nis this?", START);
             queue.add("kv", "a", dated, START.plusSeconds(5));
         }
+        Files.delete(directory.resolve("a.log.times"));
         try (RecordedLogs logs = new RecordedLogs(recording(), List.of("a", "b"))) {
             assertThat(logs.members()).containsExactly("a", "b");
             assertThat(logs.next()).isEqualTo(new RecordedLine(START, "a", START + " stdout F what is this?"));
