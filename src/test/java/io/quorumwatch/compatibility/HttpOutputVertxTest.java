@@ -41,6 +41,7 @@ class HttpOutputVertxTest {
         var registry = VertxMetrics.newRegistry();
         vertx = VertxMetrics.builder(new VertxOptions(), registry).build();
         String yaml = Files.readString(Released.file("agent.yaml"))
+                .replace("directory: journal", "directory: " + directory.resolve("journal"))
                 .replace(":28101", ":" + serve("etcd-member.prom"))
                 .replace(":28103", ":" + serve("mosaik-member.prom"))
                 .replace(":28102", ":" + FreePorts.take(1).get(0));

@@ -22,7 +22,7 @@ class JavaApiTest {
     @Test
     void keepsEveryReleasedClassAndMember(@TempDir Path directory) throws Exception {
         Options options = Options.newDefault();
-        options.setOutputOnlyBinaryIncompatibleModifications(true);
+        options.setOutputOnlyModifications(true);
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
                         .compare(
                                 new JApiCmpArchive(Released.file("api.jar").toFile(), "released"),
@@ -32,11 +32,11 @@ class JavaApiTest {
                         .toList();
 
         assertThat(classes).extracting(JApiClass::getFullyQualifiedName).contains(Agent.class.getName());
-        assertThat(classes.stream()
-                        .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
-                        .map(JApiClass::getFullyQualifiedName)
-                        .toList())
-                .as(() -> new StdoutOutputGenerator(options, new ArrayList<>(classes)).generate())
+        List<JApiClass> broken = classes.stream()
+                .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
+                .toList();
+        assertThat(broken.stream().map(JApiClass::getFullyQualifiedName))
+                .as(() -> new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate())
                 .isEmpty();
     }
 
