@@ -24,6 +24,7 @@ parameters:
   committee-size: {type: number}
 
 deriver: {name: mosaik}
+java-rules: [io.quorumwatch.profile.mosaik.BaselineRules]
 
 group-signals:
   leads:
@@ -104,7 +105,8 @@ conditions:
   # Without a round period nothing says how soon work is due.
   commit-frozen: {warning: 30s}
   catalog-shift: on
-  discovery-slow: on
+  discovery-slow:
+    blind-spot: "Export the mosaik_discovery metrics, or configure a log source for each member (logs: journal, gateway, file or push)."
   attestation-refused: on
   universe-incident: on
 

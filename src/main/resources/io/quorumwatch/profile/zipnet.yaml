@@ -15,7 +15,7 @@ parameters:
 
 # A server joins the committee's group and one group per collection: at least Broadcasts, ClientRegistry and ServerRegistry.
 deriver: {name: mosaik, min-groups-per-instance: 4}
-java-rules: [io.quorumwatch.profile.mosaik.BaselineRules]
+verbose-logs: "Start {member} with RUST_LOG=info,zipnet_node=debug,mosaik=debug."
 
 group-signals:
   # The documents spell it both ways. The Broadcasts collection has one entry for each round, but counts from the committee's
@@ -49,13 +49,16 @@ restart:
 conditions:
   clients-missing: on
   server-registry-incomplete: on
-  attestation-expiring: on
+  attestation-expiring:
+    blind-spot: "Export the expiry time of each ticket, for example as zipnet_attestation_expiry_timestamp_seconds."
   resources-outside-baseline: on
   traffic-outside-baseline: on
   escalation: on
-  round-stall: on
-  round-slow: on
-  participants-zero: on
+  round-stall: &rounds
+    blind-spot: "Export zipnet_rounds_finalized_total, or configure a log source for each member (logs: journal, gateway, file or push)."
+  round-slow: *rounds
+  participants-zero:
+    blind-spot: "Configure a log source for each member (logs: journal, gateway, file or push). Only the 'round finalized' line has the participants."
   # Back to the catalogue's hold, which is made of the round's period and deadline.
   commit-frozen: on
 

@@ -14,6 +14,7 @@ import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.TestCatalogues;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -21,6 +22,7 @@ import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.judge.panel.JudgePanel;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.mosaik.BaselineRules;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -270,7 +272,10 @@ public final class Scene {
                 thresholds,
                 configs,
                 null);
-        plan = WatchPlan.of(cluster, Set.of("committee"), ALL_ON);
+        plan = WatchPlan.of(
+                cluster,
+                Set.of("committee"),
+                TestCatalogues.withJavaRules(ALL_ON, BaselineRules.class).thresholds());
         panel = new JudgePanel(plan);
     }
 

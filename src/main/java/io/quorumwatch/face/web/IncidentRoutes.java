@@ -56,7 +56,8 @@ final class IncidentRoutes implements Routes {
         for (ClusterSnapshot cluster : snapshots.all().values()) {
             Map<String, Signals> signals = new HashMap<>();
             cluster.members().forEach((name, member) -> signals.put(name, member.signals()));
-            BlindSpots.ofVerdicts(cluster.name(), cluster.verdicts(), signals).forEach(spot -> spots.add(json(spot)));
+            BlindSpots.ofVerdicts(cluster.state().plan(), cluster.verdicts(), signals)
+                    .forEach(spot -> spots.add(json(spot)));
         }
         board.picture().blindSpots().forEach(spot -> spots.add(json(spot)));
         return Answer.json(200, Map.of("blind_spots", spots), Answer.pretty(request));

@@ -15,6 +15,7 @@ import io.quorumwatch.desk.health.ClusterLedger;
 import io.quorumwatch.desk.health.Committee;
 import io.quorumwatch.desk.health.Saying;
 import io.quorumwatch.desk.incident.IncidentDesk;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.json.JsonArray;
@@ -155,7 +156,8 @@ class IncidentRoutesVertxTest {
 
     @Test
     void blindSpotsAreWhatPagesAndLogsDoNotTell() throws Exception {
-        ClusterLedger cluster = new ClusterLedger(Committee.of(3), START);
+        ClusterLedger cluster = new ClusterLedger(
+                Profiles.load().profile("zipnet").plan(Committee.of(3).cluster()), START);
         cluster.hear(Committee.look(3, 1, START).reading());
         cluster.hear(Saying.unknown("no-signal").about("clients-missing").verdict(START, START));
         cluster.hear(Saying.ok().about("round-slow").verdict(START, START));
@@ -163,7 +165,8 @@ class IncidentRoutesVertxTest {
         JsonArray spots = site.json("/api/v1/blind-spots").getJsonArray("blind_spots");
         assertThat(spots.getJsonObject(0)).isEqualTo(new JsonObject("""
                 {"watched":"acme","member":null,"condition":"clients-missing","conditions":["clients-missing"],
-                 "reason":"no signal clients-registered","remedy":"export zipnet_client_registry_size"}
+                 "reason":"no signal clients-registered",
+                 "remedy":"Export zipnet_client_registry_size. Run `quorumwatch inspect URL --profile zipnet` to see what is missing."}
                 """));
         assertThat(spots.stream().skip(1).map(each -> ((JsonObject) each).getString("member")))
                 .containsExactly("m1", "m2", "m3");
