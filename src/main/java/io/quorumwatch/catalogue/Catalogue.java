@@ -27,15 +27,17 @@ public final class Catalogue {
      * @param metrics the metric families of each signal, by signal name
      * @param javaRules the class names of the profile's Java rules
      * @param runbook the runbook sections of each file, base profile first
+     * @param verboseLogs see {@link Catalogue#verboseLogs()}
      */
     public record Traits(
             Terminology terminology,
             Set<String> capabilities,
             Map<String, List<String>> metrics,
             List<String> javaRules,
-            List<ProfileNode> runbook) {
+            List<ProfileNode> runbook,
+            @Nullable String verboseLogs) {
 
-        static final Traits NONE = new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of());
+        static final Traits NONE = new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null);
 
         public Traits {
             capabilities = Set.copyOf(capabilities);
@@ -151,6 +153,20 @@ public final class Catalogue {
     /** The system's noun for a generic term, see {@link Terminology#translate}; an unknown term is returned unchanged. */
     public String term(String term) {
         return Objects.requireNonNullElse(traits.terminology().translate(term), term);
+    }
+
+    /** A template that says how to raise a member's log level; null if diagnosis does not depend on logs. */
+    public @Nullable String verboseLogs() {
+        return traits.verboseLogs();
+    }
+
+    /** The keys of the conditions that the profile enables and that require the signal. */
+    public List<String> needing(String signal) {
+        return conditions.stream()
+                .filter(this::enables)
+                .map(ConditionSpec::key)
+                .filter(key -> needs(key).contains(signal))
+                .toList();
     }
 
     /** The class names of the profile's Java rules. */

@@ -44,6 +44,6 @@ public record CatalogueEntry(
                 null,
                 List.of(),
                 needs,
-                null);
+                DefaultRules.of(condition));
     }
 }

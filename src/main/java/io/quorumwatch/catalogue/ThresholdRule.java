@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A declarative rule: its condition is true for a member while the comparison and all guards hold.
  *
- * @param roles the roles of the members that it applies to
+ * @param roles the roles of the members that it applies to; empty for all roles
  * @param leaderOnly whether it is evaluated on the leader and reported for the whole cluster
  * @param keepFiring whether it stays active while its member is unreachable or an input is missing
  */
@@ -41,6 +41,10 @@ public record ThresholdRule(
         public double threshold(WatchPlan plan) {
             return limit == null ? constant : plan.limit(limit);
         }
+    }
+
+    public boolean appliesTo(String role) {
+        return roles.isEmpty() || roles.contains(role);
     }
 
     /** The comparison, then the guards. */

@@ -4,14 +4,17 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.RuleValue;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The signals and log events of one member, with as much history as the declarative rules need. */
@@ -21,6 +24,7 @@ final class RuleInputs {
     private final Map<RuleValue.Count, CountWindow> counts = new HashMap<>();
     private final Map<RuleValue.Unchanged, Instant> changedAt = new HashMap<>();
     private final Map<RuleValue, String> lastLines = new HashMap<>();
+    private final Set<ConditionSpec> lastTrue = new HashSet<>();
     private Signals signals = Signals.NONE;
     private Instant scrapedAt = Instant.MIN;
     private boolean firstScrape;
@@ -75,6 +79,19 @@ final class RuleInputs {
     @Nullable
     String lastLine(RuleValue value, Instant now) {
         return lastLines.containsKey(value) && compute(value, now) > 0 ? lastLines.get(value) : null;
+    }
+
+    void remember(ConditionSpec condition, boolean isTrue) {
+        if (isTrue) {
+            lastTrue.add(condition);
+        } else {
+            lastTrue.remove(condition);
+        }
+    }
+
+    /** Whether the condition was true when its inputs were last available. */
+    boolean wasTrue(ConditionSpec condition) {
+        return lastTrue.contains(condition);
     }
 
     boolean isFirstScrape() {

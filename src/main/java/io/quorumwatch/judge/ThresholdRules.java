@@ -108,6 +108,15 @@ final class ThresholdRules implements Rules {
     }
 
     @Override
+    public void resume(Verdict before, Instant now) {
+        ConditionSpec condition = plan.condition(before.condition());
+        String member = before.subject() != null ? before.subject() : before.text(Figures.LEADER);
+        if (condition != null && member != null && before.firing()) {
+            inputsOf(member).remember(condition, true);
+        }
+    }
+
+    @Override
     public Duration timeToShow(Verdict fired) {
         ThresholdRule rule = plan.catalogue().rule(fired.condition());
         if (rule == null) {
@@ -140,7 +149,7 @@ final class ThresholdRules implements Rules {
                 continue;
             }
             for (MemberView member : view.members()) {
-                if (each.rule().roles().contains(member.role()) && (member.hasPage() || !each.readsMetrics())) {
+                if (each.rule().appliesTo(member.role()) && (member.hasPage() || !each.readsMetrics())) {
                     evaluate(each, member, now, findings);
                 }
             }
@@ -172,12 +181,17 @@ final class ThresholdRules implements Rules {
             result = guarded.compareTo(result) > 0 ? guarded : result;
         }
         if (result == Result.TRUE || result == Result.FALSE) {
+            input.remember(enabled.condition(), result == Result.TRUE);
             findings.reportSeen(result == Result.TRUE, enabled.condition(), subject, now, evidence);
         } else {
             // A percentile compares two scrapes, so the first scrape of a process does not show that it is missing.
             boolean early = result == Result.WARMING_UP || (enabled.readsMetrics() && input.isFirstScrape());
             UnknownReason reason = early ? UnknownReason.NEEDS_TIME : UnknownReason.NO_SIGNAL;
-            findings.reportUnknown(enabled.condition(), subject, reason(rule, reason), evidence);
+            findings.reportUnknown(
+                    enabled.condition(),
+                    subject,
+                    input.wasTrue(enabled.condition()) ? reason(rule, reason) : reason,
+                    evidence);
         }
     }
 

@@ -9,19 +9,15 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.ProfileFiles;
 import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.profile.BuiltInProfiles.Derivers;
 import io.quorumwatch.profile.definition.OwnInstance;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.ProfileFile;
 import io.quorumwatch.profile.definition.ProfileLayer;
-import io.quorumwatch.profile.etcd.EtcdDeriver;
-import io.quorumwatch.profile.interop.InteropDeriver;
 import io.quorumwatch.profile.logs.LogReader;
-import io.quorumwatch.profile.mosaik.MosaikDeriver;
-import io.quorumwatch.profile.netsy.NetsyDeriver;
 import io.quorumwatch.profile.reading.ClusterReader;
 import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.ProfileReport;
-import io.quorumwatch.profile.zksync.ZksyncDeriver;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.Look;
@@ -43,22 +39,6 @@ import org.jspecify.annotations.Nullable;
  * kind, and reading all would be a good part of their start. Safe for any thread.
  */
 public final class Profiles {
-
-    /**
-     * The derivers of one name.
-     *
-     * @param families what they read beyond the families that the profile names
-     * @param needsHistory whether they conclude from how pages change, or from pages of several members
-     * @param forCluster makes the one of a cluster
-     */
-    private record Derivers(List<String> families, boolean needsHistory, DeriverOf forCluster) {}
-
-    /** Makes the deriver of a cluster. */
-    @FunctionalInterface
-    private interface DeriverOf {
-
-        Deriver apply(Profile profile, ClusterConfig cluster, Predicate<String> anothersInstance);
-    }
 
     private final Map<String, LoadedProfile> userProfiles;
     private final SortedSet<String> names = new TreeSet<>(BuiltInProfiles.NAMES);
@@ -112,7 +92,9 @@ public final class Profiles {
         Profile profile = ProfileFile.profile(chain);
         for (ProfileLayer layer : chain) {
             ProfileNode name = layer.root().get("deriver").get("name");
-            if (!name.isAbsent() && name.text().equals(profile.deriver()) && derivers(profile) == null) {
+            if (!name.isAbsent()
+                    && name.text().equals(profile.deriver())
+                    && BuiltInProfiles.derivers(profile) == null) {
                 throw name.invalid("the name of a built-in deriver");
             }
         }
@@ -131,7 +113,7 @@ public final class Profiles {
      */
     public LookReader readerFor(ClusterConfig cluster, Predicate<String> anothersInstance) {
         Profile profile = profile(cluster);
-        Derivers derivers = derivers(profile);
+        Derivers derivers = BuiltInProfiles.derivers(profile);
         Deriver deriver =
                 derivers == null ? Deriver.NONE : derivers.forCluster().apply(profile, cluster, anothersInstance);
         return new ClusterReader(profile, cluster, deriver, families(profile));
@@ -144,7 +126,7 @@ public final class Profiles {
 
     /** The metric families that a profile reads. */
     public Set<String> families(Profile profile) {
-        Derivers derivers = derivers(profile);
+        Derivers derivers = BuiltInProfiles.derivers(profile);
         Set<String> families = new TreeSet<>(profile.families());
         families.addAll(derivers == null ? List.of() : derivers.families());
         return families;
@@ -158,7 +140,7 @@ public final class Profiles {
      */
     public ProfileReport report(String name, String role, Page page, Instant at) {
         Profile profile = profile(name);
-        Derivers derivers = derivers(profile);
+        Derivers derivers = BuiltInProfiles.derivers(profile);
         boolean tellsAlone = derivers != null && !derivers.needsHistory();
         if (!tellsAlone) {
             return ProfileReport.of(profile, role, null, null, page, Signals.NONE, null);
@@ -167,28 +149,6 @@ public final class Profiles {
         Look look = new Look(alone.name(), alone.members().get(0), at, at, null, page, false);
         MemberReading reading = readerFor(alone).read(look);
         return ProfileReport.of(profile, role, null, null, page, reading.signals(), reading.complaint());
-    }
-
-    /** Made when it is asked for, so that a start loads no other kind's classes. */
-    private static @Nullable Derivers derivers(Profile profile) {
-        String name = profile.deriver();
-        if (name == null) {
-            return null;
-        }
-        return switch (name) {
-            case "interop" ->
-                new Derivers(
-                        InteropDeriver.FAMILIES, false, (kind, cluster, others) -> new InteropDeriver(kind, cluster));
-            case "etcd" ->
-                new Derivers(EtcdDeriver.FAMILIES, false, (kind, cluster, others) -> new EtcdDeriver(cluster));
-            case "mosaik" -> new Derivers(MosaikDeriver.FAMILIES, true, MosaikDeriver::new);
-            case "netsy" ->
-                new Derivers(NetsyDeriver.FAMILIES, true, (kind, cluster, others) -> new NetsyDeriver(kind, cluster));
-            case "zksync" ->
-                new Derivers(
-                        ZksyncDeriver.FAMILIES, false, (kind, cluster, others) -> new ZksyncDeriver(kind, cluster));
-            default -> null;
-        };
     }
 
     /** What to ask a single member of this kind; null when it shows a page. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.desk.blindspot;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import java.util.ArrayList;
@@ -15,6 +16,9 @@ import java.util.Set;
  * watched. Nothing fires for it, since nothing is wrong with the cluster. Pure.
  */
 final class MistakenAddresses {
+
+    private static final List<String> AFFECTED = BlindSpots.keys(
+            Condition.MEMBER_DOWN, Condition.MEMBER_HUNG, Condition.MEMBER_LAGGING, Condition.BOND_MISSING);
 
     private MistakenAddresses() {}
 
@@ -40,9 +44,19 @@ final class MistakenAddresses {
                     && !named.contains(member.name())
                     && !named.contains(identity(member));
             if (owner != null) {
-                spots.add(BlindSpots.sameMember(watched, member.name(), owner));
+                spots.add(new BlindSpot(
+                        watched,
+                        member.name(),
+                        AFFECTED,
+                        "its member ID is that of " + owner,
+                        "Correct the address of " + member.name() + " or " + owner + ": both reach the same member."));
             } else if (stranger && someAreTogether) {
-                spots.add(BlindSpots.anotherCluster(watched, member.name()));
+                spots.add(new BlindSpot(
+                        watched,
+                        member.name(),
+                        AFFECTED,
+                        "it has no peer in this cluster, and no member lists it as a peer",
+                        "Correct the address of " + member.name() + ": it reaches a member of another cluster."));
             }
         }
         return spots;

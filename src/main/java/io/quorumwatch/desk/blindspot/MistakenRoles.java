@@ -2,6 +2,7 @@ package io.quorumwatch.desk.blindspot;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import java.util.ArrayList;
@@ -17,7 +18,13 @@ final class MistakenRoles {
         for (MemberCase member : file.members()) {
             MemberReading page = member.page();
             if (!member.inCommittee() && page != null && page.signals().isFalse(Signal.LEARNER)) {
-                spots.add(BlindSpots.hasAVote(file.plan().watched(), member.member()));
+                String role = member.member().role();
+                spots.add(new BlindSpot(
+                        file.plan().watched(),
+                        member.name(),
+                        BlindSpots.keys(Condition.QUORUM_LOST, Condition.QUORUM_MARGIN, Condition.LEADER_ABSENT),
+                        "it is configured as " + role + ", but reports that it is a voter",
+                        "Remove `role: " + role + "` from " + member.name() + " so that its vote is counted."));
             }
         }
         return spots;

@@ -2,8 +2,6 @@ package io.quorumwatch.judge.member;
 
 import static io.quorumwatch.catalogue.Condition.MEMBER_BOOTING;
 import static io.quorumwatch.catalogue.Condition.MEMBER_HUNG;
-import static io.quorumwatch.catalogue.Condition.RESOURCES_OUTSIDE_BASELINE;
-import static io.quorumwatch.catalogue.Condition.TRAFFIC_OUTSIDE_BASELINE;
 
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
@@ -27,7 +25,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Whether each member is down, booting, hung, restarting again and again, or using more than its role should. */
+/** Whether each member is down, booting, hung, refusing connections or in a crash loop. */
 public final class MemberRules implements Rules {
 
     /** A group's counters move at least twice a second (facts/mosaik.md 5.1); this long without is no chance. */
@@ -41,8 +39,6 @@ public final class MemberRules implements Rules {
 
     private WatchPlan plan;
     private final CrashLoopPart crashLoop;
-    private final ResourcePart resources;
-    private final TrafficPart traffic;
     private final Map<String, Movement> movements = new HashMap<>();
 
     /** Since when a member's log or its rounds have shown that it takes part in its group, in the life of its present process. */
@@ -51,8 +47,6 @@ public final class MemberRules implements Rules {
     public MemberRules(WatchPlan plan) {
         this.plan = plan;
         crashLoop = new CrashLoopPart(plan);
-        resources = new ResourcePart(plan);
-        traffic = new TrafficPart(plan);
     }
 
     /** The sum of a group's counters, when it last changed, and since when it should: null while there is nobody to talk to. */
@@ -78,8 +72,6 @@ public final class MemberRules implements Rules {
     public void change(WatchPlan changed, Set<String> members) {
         plan = changed;
         crashLoop.change(changed, members);
-        resources.change(members);
-        traffic.change(changed, members);
         movements.keySet().retainAll(members);
         takesPartSince.keySet().retainAll(members);
     }
@@ -95,18 +87,8 @@ public final class MemberRules implements Rules {
     }
 
     @Override
-    public Duration timeToShow(Verdict fired) {
-        if (RESOURCES_OUTSIDE_BASELINE.isOf(fired)) {
-            return ResourcePart.WINDOW;
-        }
-        return TRAFFIC_OUTSIDE_BASELINE.isOf(fired) ? traffic.window() : Duration.ZERO;
-    }
-
-    @Override
     public void read(ClusterView view, MemberReading reading) {
         crashLoop.read(reading);
-        resources.read(reading);
-        traffic.read(reading);
         if (reading.provesProcessGone() || reading.restarted()) {
             takesPartSince.remove(reading.member());
         }
@@ -167,9 +149,6 @@ public final class MemberRules implements Rules {
             }
             DownPart.assess(now, plan, member, findings);
             ConnectionRules.assess(now, plan, member, findings);
-            resources.assess(now, member, findings);
-            traffic.assess(now, view, member, findings);
-            OwnWordPart.assess(now, plan, member, findings);
             if (member.inCommittee() || member.signals().has(Signal.IN_GROUP)) {
                 assessBooting(now, member, findings);
             }

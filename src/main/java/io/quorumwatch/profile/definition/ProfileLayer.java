@@ -34,6 +34,7 @@ public record ProfileLayer(
                 "restart",
                 "logs",
                 "log-fields",
+                "verbose-logs",
                 "capabilities",
                 "terminology",
                 "conditions",

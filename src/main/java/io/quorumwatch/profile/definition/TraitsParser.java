@@ -27,7 +27,8 @@ final class TraitsParser {
                         .map(TraitsParser::rulesClass)
                         .distinct()
                         .toList(),
-                layers.files().stream().flatMap(file -> file.runbook().stream()).toList());
+                layers.files().stream().flatMap(file -> file.runbook().stream()).toList(),
+                layers.last("verbose-logs").isAbsent() ? null : line(layers.last("verbose-logs")));
     }
 
     private static Terminology terminology(Layers layers) {

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Word;
 import io.quorumwatch.profile.definition.How;
+import io.quorumwatch.profile.definition.NamedSignal;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.Source;
 import io.quorumwatch.source.exposition.Page;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -26,20 +28,42 @@ import org.jspecify.annotations.Nullable;
  * @param instances the instances that the page's documented names tell apart
  * @param groups the group labels of the page
  * @param complaint what the member itself calls wrong, see {@link io.quorumwatch.bus.MemberReading#complaint}
+ * @param named the signals that the profile defines in addition to the built-in ones
  */
 public record ProfileReport(
         List<Finding> found,
         Set<Signal> missing,
         Set<String> instances,
         Set<String> groups,
-        @Nullable String complaint) {
+        @Nullable String complaint,
+        List<Named> named) {
 
     private static final String INSTANCE = "instance";
     private static final String GROUP = "group";
 
     public ProfileReport {
         found = List.copyOf(found);
+        named = List.copyOf(named);
     }
+
+    /** A report on built-in signals only. */
+    public ProfileReport(
+            List<Finding> found,
+            Set<Signal> missing,
+            Set<String> instances,
+            Set<String> groups,
+            @Nullable String complaint) {
+        this(found, missing, instances, groups, complaint, List.of());
+    }
+
+    /**
+     * A profile-defined signal.
+     *
+     * @param value {@code NaN} if one scrape is not enough
+     * @param kind null if the signal is missing
+     * @param families the metric families that it was read from, or that were expected
+     */
+    public record Named(String name, double value, @Nullable Kind kind, List<String> families) {}
 
     /** Where a signal comes from. */
     public enum Kind implements Word {
@@ -103,7 +127,27 @@ public record ProfileReport(
                 missing.add(entry.getKey());
             }
         }
-        return new ProfileReport(found, missing, instances, groups, complaint);
+        List<Named> named = profile.namedSignals().stream()
+                .filter(signal -> !signal.groupOnly() || profile.groupRoles().contains(role))
+                .flatMap(signal -> named(signal, index, sources, scope.instance()).stream())
+                .toList();
+        return new ProfileReport(found, missing, instances, groups, complaint, named);
+    }
+
+    private static Optional<Named> named(
+            NamedSignal signal, PageIndex page, SignalSources sources, @Nullable String instance) {
+        for (Source source : signal.sources()) {
+            List<String> families = source.families().stream()
+                    .filter(family -> present(family, source, page, instance))
+                    .toList();
+            if (!families.isEmpty()) {
+                return Optional.of(new Named(signal.name(), sources.read(signal, true), kind(source), families));
+            }
+        }
+        return signal.sources().stream()
+                .filter(source -> !source.byOneMember())
+                .findFirst()
+                .map(source -> new Named(signal.name(), Double.NaN, null, source.families()));
     }
 
     /** What the first source gives that says anything; where none does, the first that is on the page. */
@@ -130,7 +174,7 @@ public record ProfileReport(
             String group = sample.labels().get(GROUP);
             boolean labelled = source.how() == How.DERIVED
                     || Scope.matches(sample.labels(), source.labels(), instance, group == null ? "" : group);
-            if (labelled) {
+            if (labelled && source.accepts(sample.labels())) {
                 return true;
             }
         }

@@ -8,7 +8,10 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.health.Saying;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,9 @@ import org.junit.jupiter.api.Test;
 class BlindSpotsTest {
 
     private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
+
+    private static final WatchPlan PLAN =
+            Profiles.load().profile("zipnet").plan(TestClusters.of("acme", "zipnet", Map.of(), "m1", "m2"));
 
     private static Verdict say(Saying saying) {
         return saying.verdict(NOW, NOW);
@@ -36,28 +42,30 @@ class BlindSpotsTest {
 
     @Test
     void aConditionWithoutItsSignalIsABlindSpotThatNamesTheRemedy() {
-        assertThat(ofVerdicts("acme", List.of(blind("clients-missing")), Map.of("m1", page(Signal.LEADS))))
+        assertThat(ofVerdicts(PLAN, List.of(blind("clients-missing")), Map.of("m1", page(Signal.LEADS))))
                 .singleElement()
-                .isEqualTo(new BlindSpot(
-                        "acme",
-                        null,
-                        List.of("clients-missing"),
-                        "no signal clients-registered",
-                        "export zipnet_client_registry_size"));
+                .isEqualTo(
+                        new BlindSpot(
+                                "acme",
+                                null,
+                                List.of("clients-missing"),
+                                "no signal clients-registered",
+                                "Export zipnet_client_registry_size. Run `quorumwatch inspect URL --profile zipnet` to see what is missing."));
     }
 
     @Test
     void onlyTheSignalsThatAreMissingAreCalledMissing() {
-        BlindSpot spot = ofVerdicts(
-                        "acme", List.of(blind("history-rewritten")), Map.of("m1", page(Signal.COMMIT_INDEX)))
+        BlindSpot spot = ofVerdicts(PLAN, List.of(blind("history-rewritten")), Map.of("m1", page(Signal.COMMIT_INDEX)))
                 .get(0);
         assertThat(spot.reason()).isEqualTo("no signal leads");
-        assertThat(spot.remedy()).startsWith("export a metric for leads;").contains("quorumwatch inspect");
+        assertThat(spot.remedy())
+                .startsWith("Export mosaik_groups_leader_is_local.")
+                .contains("quorumwatch inspect");
     }
 
     @Test
     void aLogWhoseWorkNobodyTellsOfIsABlindSpot() {
-        BlindSpot spot = ofVerdicts("acme", List.of(blind("commit-frozen")), Map.of("m1", page(Signal.COMMIT_INDEX)))
+        BlindSpot spot = ofVerdicts(PLAN, List.of(blind("commit-frozen")), Map.of("m1", page(Signal.COMMIT_INDEX)))
                 .get(0);
         assertThat(spot.reason()).isEqualTo("no signal proposals-pending");
     }
@@ -68,7 +76,7 @@ class BlindSpotsTest {
                 .about("resources-outside-baseline")
                 .on("m2"));
         BlindSpot spot = ofVerdicts(
-                        "acme",
+                        PLAN,
                         List.of(blind),
                         Map.of(
                                 "m1", page(Signal.CPU_SECONDS, Signal.RESIDENT_BYTES),
@@ -80,18 +88,18 @@ class BlindSpotsTest {
 
     @Test
     void whatOnlyLogsTellAsksForALog() {
-        assertThat(ofVerdicts("acme", List.of(blind("attestation-refused")), Map.of()))
+        assertThat(ofVerdicts(PLAN, List.of(blind("attestation-refused")), Map.of()))
                 .singleElement()
                 .satisfies(spot -> {
-                    assertThat(spot.reason()).isEqualTo("nothing seen tells of it");
-                    assertThat(spot.remedy()).startsWith("give its members a log source");
+                    assertThat(spot.reason()).isEqualTo("no metric or log provides the input");
+                    assertThat(spot.remedy()).startsWith("Configure a log source for each member");
                 });
     }
 
     @Test
     void whatIsJudgedIsNoBlindSpotAnyMore() {
         assertThat(ofVerdicts(
-                        "acme",
+                        PLAN,
                         List.of(
                                 say(Saying.ok().about("clients-missing")),
                                 say(Saying.pending().about("leader-absent")),
@@ -105,7 +113,7 @@ class BlindSpotsTest {
         for (UnknownReason why : UnknownReason.values()) {
             if (why != UnknownReason.NO_SIGNAL) {
                 assertThat(ofVerdicts(
-                                "acme", List.of(say(Saying.unknown(why.word()).about("bond-missing"))), Map.of()))
+                                PLAN, List.of(say(Saying.unknown(why.word()).about("bond-missing"))), Map.of()))
                         .as(why.word())
                         .isEmpty();
             }
@@ -115,9 +123,7 @@ class BlindSpotsTest {
     @Test
     void spotsStandInTheOrderOfTheirConditionsAndEachOnce() {
         assertThat(ofVerdicts(
-                        "acme",
-                        List.of(blind("round-stall"), blind("clients-missing"), blind("round-stall")),
-                        Map.of()))
+                        PLAN, List.of(blind("round-stall"), blind("clients-missing"), blind("round-stall")), Map.of()))
                 .extracting(spot -> spot.conditions().get(0))
                 .containsExactly("clients-missing", "round-stall");
     }

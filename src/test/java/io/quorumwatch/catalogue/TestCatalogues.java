@@ -1,0 +1,22 @@
+package io.quorumwatch.catalogue;
+
+import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.judge.Rules;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Catalogues for tests that do not load a profile. */
+public final class TestCatalogues {
+
+    private TestCatalogues() {}
+
+    /** The built-in conditions with these settings and one class of Java rules. */
+    public static Catalogue withJavaRules(Map<String, ThresholdOverride> settings, Class<? extends Rules> rules) {
+        Catalogue.Traits traits = new Catalogue.Traits(
+                Terminology.DEFAULT, Set.of(), Map.of(), List.of(rules.getName()), List.of(), null);
+        return new Catalogue(
+                Arrays.stream(Condition.values()).map(CatalogueEntry::of).toList(), settings, traits);
+    }
+}
