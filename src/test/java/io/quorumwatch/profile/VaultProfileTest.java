@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.replay.HealthChange;
 import io.quorumwatch.replay.Replay;
@@ -25,11 +26,11 @@ class VaultProfileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            killed-leader   | AFFECTED  | member-stopped | member-down quorum-margin node-sealed autopilot-unhealthy no-failure-tolerance
+            killed-leader   | AFFECTED  | member-stopped node-sealed | member-down quorum-margin node-sealed autopilot-unhealthy no-failure-tolerance
             paused-follower | AFFECTED  | member-frozen  | member-down no-failure-tolerance autopilot-unhealthy
             lost-majority   | NOT_READY | member-stopped | member-down quorum-lost
             """)
-    void reportsTheFaultAndTheRecovery(String name, HealthStatus worst, String cause, String conditions)
+    void reportsTheFaultAndTheRecovery(String name, HealthStatus worst, String causes, String conditions)
             throws IOException {
         Path recording = RECORDINGS.resolve(name);
         Instant fault = Instant.parse(new JsonObject(
@@ -63,6 +64,10 @@ class VaultProfileTest {
                 .contains(worst)
                 .isSubsetOf(HealthStatus.READY, HealthStatus.AFFECTED, worst)
                 .endsWith(HealthStatus.READY);
-        assertThat(incidents.get(incidents.size() - 1).firstCause().cause()).isEqualTo(cause);
+        String[] expected = causes.split(" ");
+        Incident last = incidents.get(incidents.size() - 1);
+        assertThat(last.resolved()).isTrue();
+        assertThat(last.causes().stream().limit(expected.length).map(RankedCause::cause))
+                .containsExactlyInAnyOrder(expected);
     }
 }
