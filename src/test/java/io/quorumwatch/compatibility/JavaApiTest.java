@@ -8,6 +8,7 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.model.JApiClass;
+import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ class JavaApiTest {
     @Test
     void keepsEveryReleasedClassAndMember(@TempDir Path directory) throws Exception {
         Options options = Options.newDefault();
-        options.setOutputOnlyModifications(true);
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
                         .compare(
                                 new JApiCmpArchive(Released.file("api.jar").toFile(), "released"),
@@ -32,6 +32,8 @@ class JavaApiTest {
                         .toList();
 
         assertThat(classes).extracting(JApiClass::getFullyQualifiedName).contains(Agent.class.getName());
+        // Removes private members, whose changes japicmp would otherwise count against their class.
+        new OutputFilter(options).filter(new ArrayList<>(classes));
         List<JApiClass> broken = classes.stream()
                 .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
                 .toList();
