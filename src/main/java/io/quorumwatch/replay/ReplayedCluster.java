@@ -196,8 +196,9 @@ final class ReplayedCluster {
     }
 
     List<BusMessage> judge(MemberReading reading) {
-        boolean unused = incidents.hear(reading);
-        return reviewed(panel.read(reading), reading.answeredAt());
+        List<Verdict> changes = panel.read(reading);
+        boolean unused = incidents.hear(panel.state());
+        return reviewed(changes, reading.answeredAt());
     }
 
     List<BusMessage> judge(Instant now) {

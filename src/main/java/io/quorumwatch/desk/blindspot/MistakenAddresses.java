@@ -68,7 +68,8 @@ final class MistakenAddresses {
 
     /** Those of the committee whose pages say who they are. */
     private static List<MemberCase> telling(CaseFile file) {
-        return file.committee().stream()
+        return file.members().stream()
+                .filter(member -> file.plan().inCommittee(member.name()))
                 .filter(member -> member.answers() && !identity(member).isEmpty())
                 .toList();
     }
