@@ -2,12 +2,16 @@
 
 diagnoses:
   - io.quorumwatch.profile.etcd.OwnClusterDiagnosis
+  - io.quorumwatch.profile.etcd.IdleLearnerDiagnosis
+
+symptoms:
+  progress: {conditions: [grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]}
 
 causes:
   data-corrupted:
     summary: etcd's consistency check failed. The CORRUPT alarm blocks writes until it is disarmed.
     when: [corruption-alarm]
-    explains: [revision-diverged, no-serving-member, proposals-failing]
+    explains: [revision-diverged, no-serving-member, proposals-failing, grpc-requests-failing, grpc-error-rate-high]
     data-at-risk: true
     before: member-stopped
     remedy:
@@ -38,7 +42,7 @@ causes:
   database-full:
     summary: The database reached its quota. The NOSPACE alarm blocks writes until it is disarmed.
     when: [database-full]
-    explains: [database-quota-low, no-serving-member, proposals-failing]
+    explains: [database-quota-low, no-serving-member, proposals-failing, grpc-requests-failing, grpc-error-rate-high]
     data-at-risk: true
     before: member-stopped
     remedy:
@@ -83,7 +87,7 @@ causes:
   apply-stalled:
     summary: A member commits entries but does not apply them, so its requests time out.
     when: [apply-stalled]
-    explains: [no-serving-member]
+    explains: [no-serving-member, grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]
     remedy:
       - if: [detail.defragmenting=true]
         step: "{member} is defragmenting. Do not restart it. Send clients to the other members, and check its disk with `iostat -x 1 5`."
@@ -122,6 +126,23 @@ remedies:
     - >-
       Keep the data directory of {member}: no other healthy majority is confirmed, so it may hold the only copy. Take a backup from it with
       `etcdctl snapshot save backup-$(date +%s).db`, then compare `etcdctl member list` and `etcdctl endpoint status` on all members.
+  voter-not-started:
+    # With two voters, every committed entry is on both, so the running one has all the data.
+    - if: [quorum-lost, detail.votes=2]
+      backup: >-
+        Start the added member {detail.id} with the settings that member add printed; that restores the quorum. If it cannot be started,
+        stop {member} and copy its data directory as a backup.
+      destructive: Then start {member} once with --force-new-cluster.
+    - if: [quorum-margin]
+      unless: [quorum-lost, leader-absent]
+      backup: >-
+        Start the added member {detail.id} and add it to the agent's configuration. If it was added by mistake, point etcdctl at {member} and
+        take a backup with `etcdctl snapshot save backup-$(date +%s).db`.
+      destructive: If `etcdctl member list` shows it as unstarted, run `etcdctl member remove {detail.id}`.
+    - Start the added member {detail.id} with the settings that member add printed, and add it to the agent's configuration.
+  unmonitored-member-down: >-
+    Find member {detail.id} with `etcdctl member list`, start it if it is down, and make sure that the agent's configuration or discovery
+    lists it.
   member-stopped.removed:
     - if: [healthy-majority]
       backup: >-
@@ -131,8 +152,10 @@ remedies:
         Then move its data directory aside, run `etcdctl member add {member} --peer-urls=PEER_URL`, and start it on {host} with an empty
         data directory.
     - "{member} is no longer a member and cannot rejoin with its old data. Keep its data directory until the cluster is healthy."
-  member-stopped.maybe-removed: >-
-    {start}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead.
+  member-stopped:
+    - if: [detail.maybe_removed=true]
+      step: "{start}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead."
+    - "{start}."
   member-stopped.unconfirmed: >-
     Check that {member} serves metrics at {url} (--listen-metrics-urls or --listen-client-urls). If that address is right, {start}.
   member-never-joined.absent: >-

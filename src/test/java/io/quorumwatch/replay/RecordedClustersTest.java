@@ -142,6 +142,7 @@ class RecordedClustersTest {
         List<String> problems = new ArrayList<>();
         for (ClusterConfig cluster : config(recording).clusters()) {
             problems.addAll(RecordingScore.causeProblems(recording, cluster.name(), incidents));
+            problems.addAll(RecordingScore.recoveryProblems(recording, cluster.name(), incidents));
         }
         assertThat(problems).isEmpty();
     }

@@ -3,6 +3,7 @@ package io.quorumwatch.replay;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
@@ -12,7 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +92,44 @@ final class RecordingScore {
             }
             if (standing != null && !standing.resolved()) {
                 accepted(standing, accept, to, problems);
+            }
+        }
+        return problems;
+    }
+
+    /**
+     * One line for each update, from the end of a fault until its incident is resolved, in which its cause is not first. Faults that share
+     * an incident share the top places.
+     */
+    static List<String> recoveryProblems(Path recording, String cluster, List<Incident> incidents) throws IOException {
+        Map<String, List<JsonNode>> spansByIncident = new HashMap<>();
+        for (JsonNode span : JSON.readTree(recording.resolve("expect.json").toFile())
+                .path("watched")
+                .path(cluster)
+                .path("causes")) {
+            incidents.stream()
+                    .filter(incident -> incident.watched().equals(cluster)
+                            && incident.at().toEpochMilli() <= span.path("to").asLong())
+                    .reduce((earlier, later) -> later)
+                    .filter(incident -> !incident.resolved())
+                    .ifPresent(incident -> spansByIncident
+                            .computeIfAbsent(incident.id(), id -> new ArrayList<>())
+                            .add(span));
+        }
+        List<String> problems = new ArrayList<>();
+        for (Incident incident : incidents) {
+            List<JsonNode> spans = spansByIncident.getOrDefault(incident.id(), List.of());
+            List<String> top = incident.causes().stream()
+                    .map(RankedCause::cause)
+                    .distinct()
+                    .limit(spans.size())
+                    .toList();
+            for (JsonNode span : spans) {
+                List<String> accept = new ArrayList<>();
+                span.path("accept").forEach(cause -> accept.add(cause.asText()));
+                if (incident.at().toEpochMilli() > span.path("to").asLong() && Collections.disjoint(top, accept)) {
+                    problems.add("at " + incident.at() + " the top causes are " + top + ", expected one of " + accept);
+                }
             }
         }
         return problems;

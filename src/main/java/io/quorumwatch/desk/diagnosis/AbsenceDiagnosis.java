@@ -96,14 +96,13 @@ final class AbsenceDiagnosis implements Diagnosis {
                         ? List.of(runsElsewhere(file, member))
                         : List.of(ProcessFacts.answersUnusably(member), runsElsewhere(file, member)),
                 () -> Step.of(
-                        removed == Truth.TRUE
-                                ? "member-stopped.removed"
-                                : kept || !member.everStarted()
-                                        ? "member-stopped.unconfirmed"
-                                        : removed == Truth.UNKNOWN
-                                                ? "member-stopped.maybe-removed"
+                                removed == Truth.TRUE
+                                        ? "member-stopped.removed"
+                                        : kept || !member.everStarted()
+                                                ? "member-stopped.unconfirmed"
                                                 : Cause.MEMBER_STOPPED,
-                        member));
+                                member)
+                        .with("maybe_removed", removed == Truth.UNKNOWN));
     }
 
     private static Fact runsElsewhere(CaseFile file, MemberCase member) {
@@ -146,7 +145,7 @@ final class AbsenceDiagnosis implements Diagnosis {
                         () -> "other members respond",
                         () -> "no other member responds either")
                 : Fact.of(
-                        file.joined() >= file.plan().terms().majority(),
+                        file.joined() >= file.majority(),
                         () -> "a majority has joined",
                         () -> "the others have not joined either");
         Fact startSeen = Fact.of(

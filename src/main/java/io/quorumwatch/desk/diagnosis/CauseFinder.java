@@ -8,8 +8,9 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.desk.diagnosis.Candidate.CauseId;
 import io.quorumwatch.desk.diagnosis.Candidate.Status;
 import io.quorumwatch.desk.evidence.CaseFile;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CauseFinder {
 
+    /** A pending condition counts as a symptom once it would fire within this time. */
+    private static final Duration IMMINENT = Duration.ofMinutes(2);
+
     private final CaseFile file;
     private final CauseGraph graph;
     private final CauseHistory history;
@@ -39,11 +43,15 @@ public final class CauseFinder {
         history = new CauseHistory(file);
     }
 
-    /** Continues an incident from the journal. Its causes are kept until there is enough new evidence. */
-    public void resume(Incident incident, Instant now) {
+    /** Continues an incident from the journal. Returns its causes, which are kept until there is enough new evidence. */
+    public List<RankedCause> resume(Incident incident, Instant now) {
+        CauseReport report = new CauseReport(file, history, now);
+        List<RankedCause> causes = report.restored(incident.causes());
+        advice = report.templates();
         restored = incident;
         restoredUntil = now.plus(CaseFile.SETTLES);
         history.restore(incident, now);
+        return causes;
     }
 
     /** The causes of the open incident; never empty. */
@@ -54,7 +62,7 @@ public final class CauseFinder {
         }
         List<Hypothesis> considered = Diagnoses.of(file.plan().catalogue()).consider(file, now);
         considered.removeIf(this::contradictsJournal);
-        List<Candidate> ranking = history.merge(candidates(considered, firing), considered, firing, now);
+        List<Candidate> ranking = history.merge(candidates(considered, firing, now), considered, firing, now);
         demoteStarvation(ranking);
         List<Verdict> unexplained = firing.stream()
                 .filter(verdict -> ranking.stream().noneMatch(candidate -> candidate.explains(verdict.topic())))
@@ -116,8 +124,11 @@ public final class CauseFinder {
     }
 
     /** The hypotheses that hold and explain a firing condition (or, unless guessed, a pending one), and the self-explanatory conditions. */
-    private Map<CauseId, Candidate> candidates(List<Hypothesis> considered, List<Verdict> firing) {
-        Collection<Verdict> symptoms = file.verdicts().symptoms();
+    private Map<CauseId, Candidate> candidates(List<Hypothesis> considered, List<Verdict> firing, Instant now) {
+        List<Verdict> symptoms = new ArrayList<>(firing);
+        file.verdicts().pending().stream()
+                .filter(verdict -> file.plan().firesBy(verdict, now.plus(IMMINENT)))
+                .forEach(symptoms::add);
         Map<CauseId, Candidate> candidates = new LinkedHashMap<>();
         for (Hypothesis hypothesis : considered) {
             Likelihood likelihood = hypothesis.likelihood();

@@ -19,6 +19,8 @@ public final class Diagnoses {
             new StandstillDiagnosis(),
             new RestartDiagnosis(),
             new GroupDiagnosis(),
+            new MembershipDiagnosis(),
+            new CertificateDiagnosis(),
             new NetworkDiagnosis(),
             new LinkDiagnosis(),
             new SightDiagnosis(),

@@ -56,8 +56,8 @@ final class GroupDiagnosis implements Diagnosis {
                 .map(MemberCase::group)
                 .filter(Objects::nonNull)
                 .toList();
-        boolean agree = reported.size() >= file.plan().terms().majority()
-                && Set.copyOf(reported).size() == 1;
+        boolean agree =
+                reported.size() >= file.majority() && Set.copyOf(reported).size() == 1;
         Fact differs = Fact.of(
                 Truth.seen(!reported.isEmpty(), agree && !reported.get(0).equals(configured)),
                 () -> "the members are in group " + reported.get(0) + ", and the configuration says " + configured,

@@ -59,7 +59,9 @@ final class Preconditions {
     /** The healthy voters other than this member. */
     List<MemberCase> healthyPeers(MemberCase target) {
         return file.committee().stream()
-                .filter(voter -> !voter.name().equals(target.name()) && isHealthy(voter))
+                .filter(voter -> !voter.name().equals(target.name())
+                        && file.state().membership().voters().contains(voter.name())
+                        && isHealthy(voter))
                 .toList();
     }
 
@@ -68,13 +70,21 @@ final class Preconditions {
         List<String> leaders = file.leaders();
         long leading =
                 healthy.stream().filter(voter -> leaders.contains(voter.name())).count();
-        boolean led = leading == 1 || (leading == 0 && leaders.equals(List.of(target.name())));
+        boolean led = leading == 1
+                || (leading == 0
+                        && leaders.equals(List.of(target.name()))
+                        && healthy.stream().noneMatch(voter -> Boolean.FALSE.equals(voter.linkedTo(target))));
         return led
-                && healthy.size() >= file.plan().terms().majority()
+                && healthy.size() >= Math.max(file.majority(), configuredMajority())
                 && HISTORY_IN_DOUBT.stream()
                         .allMatch(
                                 condition -> file.verdicts().symptoms(condition).isEmpty())
                 && !file.stands(Condition.QUORUM_LOST);
+    }
+
+    /** A member that was bootstrapped alone is a majority by its own count, so the configuration must agree. */
+    private int configuredMajority() {
+        return file.plan().terms().majority();
     }
 
     /** It was scraped recently, has a leader, is not lagging and has no condition of its own. */

@@ -110,7 +110,7 @@ final class SightDiagnosis implements Diagnosis {
         for (MemberCase member : file.committee()) {
             double bonds = member.signal(Signal.BONDS);
             answering += Double.isNaN(bonds) ? 0 : 1;
-            whole += bonds >= file.plan().terms().committeeSize() - 1 - file.gone() ? 1 : 0;
+            whole += bonds >= file.size() - 1 - file.gone() ? 1 : 0;
         }
         boolean nobodyTells = answering == 0;
         // Who stood still and wakes is bonded again a moment before it answers us.

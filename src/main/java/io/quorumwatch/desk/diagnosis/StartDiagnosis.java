@@ -105,7 +105,7 @@ final class StartDiagnosis implements Diagnosis {
     /** Which of those that lead is to give way, as far as the figures tell. */
     private static String weaker(CaseFile file) {
         List<MemberCase> leaders = file.committee().stream()
-                .filter(member -> member.signal(Signal.LEADS) == 1)
+                .filter(member -> file.leaders().contains(member.name()))
                 .toList();
         MemberCase lonelier = least(leaders, member -> member.signal(Signal.BONDS));
         if (lonelier != null) {

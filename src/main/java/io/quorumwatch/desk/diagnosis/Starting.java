@@ -54,7 +54,7 @@ final class Starting {
      */
     private static boolean othersMayHaveRunBefore(CaseFile file) {
         long answering = file.committee().stream().filter(MemberCase::answers).count();
-        return answering >= file.plan().terms().majority() && !file.beginning().seen(file);
+        return answering >= file.majority() && !file.beginning().seen(file);
     }
 
     /** Since when a majority takes connections, whether it answers or not; null when none does. */
@@ -64,7 +64,7 @@ final class Starting {
                 .filter(Objects::nonNull)
                 .sorted()
                 .toList();
-        int majority = file.plan().terms().majority();
+        int majority = file.majority();
         return up.size() < majority ? null : up.get(majority - 1);
     }
 }

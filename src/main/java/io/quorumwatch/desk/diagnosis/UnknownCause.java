@@ -73,6 +73,9 @@ final class UnknownCause {
             if (member != null && Bonds.backTo(member)) {
                 return Step.of("unknown.moved", member);
             }
+            if (member != null && Starting.concerns(member)) {
+                return Step.of("unknown.unreachable", member);
+            }
             if (!lateMembers(verdict).isEmpty()) {
                 return new Step(
                         "unknown.late-member", lateMembers(verdict).get(0), Map.of("condition", verdict.condition()));

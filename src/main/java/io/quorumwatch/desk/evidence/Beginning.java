@@ -1,7 +1,6 @@
 package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.catalogue.ClusterTerms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,14 +30,15 @@ public final class Beginning {
     private boolean whole;
 
     /** The pages of the committee say this at present. */
-    public void look(List<MemberCase> committee, ClusterTerms terms, Instant now) {
-        int leaders = 0;
+    public void look(CaseFile file, Instant now) {
+        List<MemberCase> committee = file.committee();
+        int leaders = file.leaders().size();
         int told = 0;
         boolean nobodyLedYet = true;
         boolean somebodyAnswers = false;
         for (MemberCase member : committee) {
             double leads = member.signal(Signal.LEADS);
-            leaders += leads == 1 ? 1 : 0;
+
             told += Double.isNaN(leads) ? 0 : 1;
             somebodyAnswers |= member.answers();
             nobodyLedYet &= member.gone() || member.signal(Signal.IN_GROUP) == 0 || member.awaitsFirstLeader();
@@ -61,7 +61,7 @@ public final class Beginning {
             firstThereAt = Instant.MIN;
         }
         severalLeadSince = leaders > 1 ? (severalLeadSince == null ? now : severalLeadSince) : null;
-        boolean single = leaders == 1 && told >= terms.majority();
+        boolean single = leaders == 1 && told >= file.majority();
         if (single && singleLeaderSince == null) {
             committedBefore = newest(committee, Signal.COMMIT_INDEX);
             roundsBefore = newest(committee, Signal.ROUNDS_FINALIZED);
@@ -72,10 +72,10 @@ public final class Beginning {
                 && Duration.between(singleLeaderSince, now).compareTo(SETTLED) >= 0) {
             settledAt = now;
         }
-        if (workedAt == null && settledAt != null && single && committedSince(committee) >= terms.majority()) {
+        if (workedAt == null && settledAt != null && single && committedSince(committee) >= file.majority()) {
             workedAt = now;
         }
-        whole = whole || (leaders == 1 && fullyBonded(committee, terms));
+        whole = whole || (leaders == 1 && fullyBonded(committee, file.size()));
         if (severalLeadSince != null && !now.isBefore(severalLeadSince.plus(PASSES_ON))) {
             rivals(now);
         }
@@ -122,9 +122,9 @@ public final class Beginning {
         return counted && !finalized ? 0 : committed;
     }
 
-    private static boolean fullyBonded(List<MemberCase> committee, ClusterTerms terms) {
+    private static boolean fullyBonded(List<MemberCase> committee, int size) {
         for (MemberCase member : committee) {
-            if (!(member.signal(Signal.BONDS) >= terms.committeeSize() - 1)) {
+            if (!(member.signal(Signal.BONDS) >= size - 1)) {
                 return false;
             }
         }
@@ -187,7 +187,7 @@ public final class Beginning {
                 began++;
             }
         }
-        return began >= file.plan().terms().majority();
+        return began >= file.majority();
     }
 
     /** Whether the committee was seen to be well after it, or it was seen and nothing came of it. */

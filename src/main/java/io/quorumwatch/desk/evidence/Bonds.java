@@ -149,7 +149,7 @@ public final class Bonds {
         }
 
         static Count of(CaseFile file, MemberCase member) {
-            int others = file.plan().terms().committeeSize() - 1;
+            int others = file.size() - 1;
             int away = (int) file.committee().stream()
                     .filter(each -> each != member && !each.answers())
                     .count();

@@ -9,7 +9,8 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -24,20 +25,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CaseFile {
 
-    /** Identities may change with each restart; the oldest are forgotten, and whoever still has one says it with the next look. */
-    private static final int MOST_IDENTITIES = 4096;
-
     /** Elections, bonds and logs are in order within seconds once all members are bonded. */
     public static final Duration SETTLES = Duration.ofSeconds(10);
 
     private WatchPlan plan;
+    private ClusterState state;
+    private Instant observedAt = Instant.MIN;
     /** All work that is declared, on whichever clusters. */
     private List<Maintenance> maintenance = List.of();
 
     private final Map<String, MemberCase> members = new LinkedHashMap<>();
-
-    /** Members by the identity that their pages tell, for logs that were not read from their start. */
-    private final Map<String, String> identities = new LinkedHashMap<>();
 
     private final StandingVerdicts verdicts = new StandingVerdicts();
     private final Beginning beginning = new Beginning();
@@ -47,13 +44,15 @@ public final class CaseFile {
 
     public CaseFile(WatchPlan plan) {
         this.plan = plan;
-        addMembers(plan);
+        state = ClusterState.initial(plan);
+        addMembers();
     }
 
     /** The cluster has other members, or is judged otherwise, from now on; what was said of those that leave is forgotten. */
     public void change(WatchPlan changed) {
         plan = changed;
-        addMembers(changed);
+        state = state.withPlan(changed);
+        addMembers();
         verdicts.forgetSubjects(subject -> !changed.knows(subject));
     }
 
@@ -70,33 +69,48 @@ public final class CaseFile {
                 .toList();
     }
 
-    private void addMembers(WatchPlan changed) {
+    private void addMembers() {
         Map<String, MemberCase> known = new HashMap<>(members);
         members.clear();
-        for (MemberConfig member : changed.members()) {
+        for (ObservedMember member : state.members()) {
             MemberCase before = known.get(member.name());
-            boolean votes = changed.inCommittee(member.name());
-            boolean same = before != null && before.member().equals(member) && before.inCommittee() == votes;
-            members.put(member.name(), same ? before : new MemberCase(member, votes));
+            members.put(
+                    member.name(),
+                    before != null && before.member().equals(member.config()) ? before : new MemberCase(member));
         }
+        updateGroup();
+    }
+
+    private void updateGroup() {
+        members.values()
+                .forEach(member -> member.setInGroup(state.membership().group().contains(member.name())));
         committee = members.values().stream().filter(MemberCase::inCommittee).toList();
     }
 
-    /** Remembers what the look said; returns whether it is other evidence than the member's last one was. */
+    /** As {@link #read(ClusterState)}, for a caller that has no shared state. */
     public boolean read(MemberReading reading) {
+        return members.containsKey(reading.member()) && read(state.with(reading));
+    }
+
+    /** Takes in the state after a scrape and returns whether the evidence changed. */
+    public boolean read(ClusterState next) {
+        MemberReading reading = next.reading();
+        ClusterState previous = state;
+        // During a reload, the state can have an older or newer plan.
+        state = next.withPlan(plan);
+        observedAt = reading.answeredAt();
+        boolean moved = !previous.membership().equals(state.membership());
+        if (moved) {
+            updateGroup();
+        }
         MemberCase member = members.get(reading.member());
-        if (member == null) {
-            return false;
+        ObservedMember observed = state.member(reading.member());
+        if (member == null || observed == null || observed.latest() == null) {
+            return moved;
         }
-        boolean moved = member.read(reading);
-        if (reading.identity() != null) {
-            identities.put(reading.identity(), reading.member());
-            if (identities.size() > MOST_IDENTITIES) {
-                identities.remove(identities.keySet().iterator().next());
-            }
-        }
+        moved |= member.read(observed, reading);
         if (member.inCommittee()) {
-            member.compare(plan.terms().committeeSize() - 1 - gone(), settles());
+            member.compare(size() - 1 - gone(), settles());
             long known = committee.stream()
                     .filter(each -> each.membership().everInGroup())
                     .count();
@@ -106,7 +120,7 @@ public final class CaseFile {
             if (reading.seen() && member.index().read(reading)) {
                 member.index().compare(highestLinkedTo(member));
             }
-            beginning.look(committee, plan.terms(), reading.answeredAt());
+            beginning.look(this, reading.answeredAt());
             committee.forEach(each -> Bonds.compare(this, each, reading.answeredAt()));
             // Looks mostly say what the last ones said, and then nothing is compared while nothing is missing.
             if (moved || missingEdges.isCounting()) {
@@ -145,7 +159,8 @@ public final class CaseFile {
             return;
         }
         String named = event.field("peer");
-        MemberCase other = named == null ? null : members.get(identities.getOrDefault(named, named));
+        ObservedMember peer = named == null ? null : state.resolve(named);
+        MemberCase other = peer == null ? null : members.get(peer.name());
         boolean aboutOther = other != null && other != member && LastEvents.aboutPeer(event.kind());
         member.hear(event, other == null ? named : other.name(), aboutOther);
         if (other != null && aboutOther) {
@@ -202,10 +217,22 @@ public final class CaseFile {
     }
 
     public List<String> leaders() {
-        return committee().stream()
-                .filter(member -> member.signal(Signal.LEADS) == 1)
-                .map(MemberCase::name)
-                .toList();
+        return state.leaders(observedAt);
+    }
+
+    /** Identity, reachability, voters, leader and links. This class adds their history. */
+    public ClusterState state() {
+        return state;
+    }
+
+    /** The size of the consensus group, including members that are not monitored. */
+    public int size() {
+        return state.membership().size();
+    }
+
+    /** The number of votes that a quorum needs. */
+    public int majority() {
+        return state.membership().majority();
     }
 
     /** How the committee began. */

@@ -12,23 +12,10 @@ public final class LastLook {
     /** What a gateway answers when it does not reach the member. */
     private static final Set<String> GATEWAY_ERRORS = Set.of("status 502", "status 503", "status 504");
 
-    private @Nullable MemberReading reading;
+    private final @Nullable MemberReading reading;
 
-    /** Takes a look in, and returns the one before it. */
-    @Nullable
-    public MemberReading read(MemberReading next) {
-        MemberReading before = reading;
-        reading = next;
-        return before;
-    }
-
-    boolean taken() {
-        return reading != null;
-    }
-
-    /** Whether it gave a page. */
-    boolean answered() {
-        return reading != null && reading.seen();
+    LastLook(@Nullable MemberReading reading) {
+        this.reading = reading;
     }
 
     @Nullable

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** What is remembered of one member. */
 public final class MemberCase {
 
-    private final MemberConfig member;
-    private final boolean inCommittee;
+    private ObservedMember observed;
+    private boolean inCommittee;
     private final LastEvents events = new LastEvents();
     private final Membership membership = new Membership();
     private final Starts starts = new Starts();
@@ -24,20 +25,23 @@ public final class MemberCase {
     private final Outage outage = new Outage();
     private final Recovery recovery = new Recovery();
     private final Port port = new Port();
-    private final LastLook look = new LastLook();
+
     private final IndexMotion index = new IndexMotion();
-    private @Nullable MemberReading page;
+
     private @Nullable Instant firstSeenAt;
     private boolean saidUpBeforeALook;
 
-    MemberCase(MemberConfig member, boolean inCommittee) {
-        this.member = member;
-        this.inCommittee = inCommittee;
+    MemberCase(ObservedMember observed) {
+        this.observed = observed;
+    }
+
+    void setInGroup(boolean inGroup) {
+        inCommittee = inGroup;
     }
 
     /** Remembers what the look said; returns whether it is other evidence than the last one was. */
-    public boolean read(MemberReading reading) {
-        MemberReading before = look.read(reading);
+    boolean read(ObservedMember next, MemberReading reading) {
+        MemberReading before = observed.latest();
         saidUpBeforeALook |= events.saidUpBefore(reading.askedAt());
         membership.read(reading);
         port.read(reading);
@@ -51,10 +55,12 @@ public final class MemberCase {
                 breaks.add(reading.answeredAt());
             }
         }
+        observed = next;
         return before == null || !LookEvidence.isSame(before, reading);
     }
 
     private void answered(MemberReading reading) {
+        MemberReading page = page();
         Instant at = reading.answeredAt();
         firstSeenAt = firstSeenAt == null ? at : firstSeenAt;
         if (reading.restarted()) {
@@ -67,7 +73,6 @@ public final class MemberCase {
         if (!Double.isNaN(bonds) && (bondsMoved || reading.restarted())) {
             log.shouldTell(at);
         }
-        page = reading;
     }
 
     /**
@@ -111,12 +116,14 @@ public final class MemberCase {
     }
 
     private void started(Instant at) {
+        MemberReading page = page();
         starts.add(at, page == null ? null : page.answeredAt());
         recovery.beginsAnew();
     }
 
     /** Takes its last page in as one among so many bonds: whether it came back from its last start, and its peers have taken it back. */
     void compare(int allBonds, Duration settles) {
+        MemberReading page = page();
         if (page == null || !answers()) {
             return;
         }
@@ -127,15 +134,15 @@ public final class MemberCase {
     }
 
     public String name() {
-        return member.name();
+        return observed.name();
     }
 
     public MemberConfig member() {
-        return member;
+        return observed.config();
     }
 
     public String role() {
-        return member.role();
+        return member().role();
     }
 
     public boolean inCommittee() {
@@ -144,22 +151,22 @@ public final class MemberCase {
 
     /** What the last look has brought. */
     public LastLook look() {
-        return look;
+        return new LastLook(observed.latest());
     }
 
     public boolean looked() {
-        return look.taken();
+        return observed.latest() != null;
     }
 
     /** Whether the last look gave a page. */
     public boolean answers() {
-        return look.answered();
+        return observed.up();
     }
 
     /** Since when it has not answered. */
     @Nullable
     public Instant failingSince() {
-        return outage.since();
+        return observed.failingSince();
     }
 
     /** What its peers show of it while it does not answer. */
@@ -169,7 +176,7 @@ public final class MemberCase {
 
     /** Whether it is known that the process does not listen. */
     public boolean gone() {
-        return look.provesProcessGone();
+        return look().provesProcessGone();
     }
 
     /**
@@ -177,8 +184,8 @@ public final class MemberCase {
      * either, for what wakes writes before it answers.
      */
     public boolean worksSilently() {
-        Instant asked = look.askedAt();
-        return look.isSilent() && asked != null && outage.wroteBefore(asked);
+        Instant asked = look().askedAt();
+        return look().isSilent() && asked != null && outage.wroteBefore(asked);
     }
 
     /** How its log moves. */
@@ -197,7 +204,7 @@ public final class MemberCase {
      * and was not there when it did not answer.
      */
     public boolean everStarted() {
-        return page != null || saidUpBeforeALook || (!looked() && events.saidUp());
+        return page() != null || saidUpBeforeALook || (!looked() && events.saidUp());
     }
 
     /** Whether the process that is there now is known to have been up: it has answered since its port last refused, or its log says so. */
@@ -248,26 +255,30 @@ public final class MemberCase {
 
     /** See {@link MemberReading#awaitsFirstLeader()}. */
     boolean awaitsFirstLeader() {
+        MemberReading page = page();
         return page != null && answers() && page.awaitsFirstLeader();
     }
 
     /** See {@link MemberReading#hasDoneLittle()}. */
     boolean hasDoneLittle() {
+        MemberReading page = page();
         return page != null && answers() && page.hasDoneLittle();
     }
 
     /** The value in the latest scrape; NaN if that failed. */
     public double signal(Signal signal) {
-        return page == null || !answers() ? Double.NaN : page.signals().get(signal);
+        return answers() ? observed.signals().get(signal) : Double.NaN;
     }
 
     @Nullable
     public String group() {
+        MemberReading page = page();
         return page == null ? null : page.group();
     }
 
     @Nullable
     public String network() {
+        MemberReading page = page();
         return page == null ? null : page.network();
     }
 
@@ -309,7 +320,7 @@ public final class MemberCase {
     /** Its last page; null before the first. */
     @Nullable
     public MemberReading page() {
-        return page;
+        return observed.lastSuccess();
     }
 
     /** What its log can testify to. */
@@ -320,6 +331,6 @@ public final class MemberCase {
     /** Whether its page names this peer and says that the bond is up; null when it does not name it, or is not seen. */
     @Nullable
     public Boolean linkedTo(MemberCase peer) {
-        return (page == null || !answers()) ? null : page.linkTo(peer.name(), peer.page);
+        return answers() ? observed.linkTo(peer.observed) : null;
     }
 }

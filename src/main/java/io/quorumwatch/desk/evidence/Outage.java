@@ -112,12 +112,6 @@ public final class Outage {
         return overAt;
     }
 
-    /** When the first look of those that fail was asked; null while it answers. */
-    @Nullable
-    public Instant since() {
-        return since;
-    }
-
     /** When the first look was asked of those that fail in the present way, without another in between; null while it answers. */
     @Nullable
     public Instant failsSoSince() {

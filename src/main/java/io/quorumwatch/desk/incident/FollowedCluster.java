@@ -10,6 +10,8 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ClusterStates;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -32,7 +34,7 @@ final class FollowedCluster {
     private final Runnable urgent;
     private final IncidentBoard board;
     private final IncidentLedger ledger;
-    private final MessageConsumer<MemberReading> readings;
+    private final MessageConsumer<ClusterState> readings;
     private final MessageConsumer<LogEvent> events;
     private final MessageConsumer<Verdict> verdicts;
     private final Consumer<ClusterMemory> journal;
@@ -55,13 +57,14 @@ final class FollowedCluster {
         this.board = board;
         this.journal = journal;
         ledger = new IncidentLedger(plan);
-        readings = bus.localConsumer(Addresses.reading(plan.watched()), reading -> hear(reading.body()));
+        readings = ClusterStates.subscribe(bus, plan.watched(), this::hear);
         events = bus.localConsumer(Addresses.event(plan.watched()), event -> hear(event.body()));
         verdicts = bus.localConsumer(Addresses.verdict(plan.watched()), verdict -> hear(verdict.body()));
     }
 
-    private void hear(MemberReading reading) {
-        boolean changed = ledger.hear(reading);
+    private void hear(ClusterState state) {
+        MemberReading reading = state.reading();
+        boolean changed = ledger.hear(state);
         if (changed
                 || Math.abs(reading.answeredAt().getEpochSecond() - blindSpotsAt.getEpochSecond())
                         >= IncidentLedger.TIME_TELLS.toSeconds()) {

@@ -146,9 +146,10 @@ final class FollowedClusters {
             if (memory != null && followed != null && memory.isOf(plan)) {
                 left.remove(plan.watched());
                 followed.resume(memory, now);
-                if (memory.open() != null) {
+                Incident open = followed.ledger().open();
+                if (open != null) {
                     withIncident.add(followed);
-                    news.add(memory.open().in(IncidentState.CHANGED));
+                    news.add(open.in(IncidentState.CHANGED));
                 }
             }
         }

@@ -4,7 +4,6 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.LogEvent;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.RoundFigures;
 import io.quorumwatch.bus.Severity;
@@ -21,6 +20,7 @@ import io.quorumwatch.desk.diagnosis.PlannedWork;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.StandingVerdicts;
 import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -67,9 +67,17 @@ public final class IncidentLedger {
         memory.standing().forEach(verdict -> hear(verdict.saidAt(now)));
         Incident before = memory.open();
         if (before != null) {
-            open = before;
             conditions.resume(before.conditions());
-            finder.resume(before, now);
+            open = new Incident(
+                    before.watched(),
+                    before.id(),
+                    before.state(),
+                    before.at(),
+                    before.openedAt(),
+                    null,
+                    before.severity(),
+                    before.conditions(),
+                    finder.resume(before, now));
         }
     }
 
@@ -105,8 +113,8 @@ public final class IncidentLedger {
     }
 
     /** Stores the scrape result and returns whether it changed the evidence. */
-    public boolean hear(MemberReading reading) {
-        boolean changed = file.read(reading);
+    public boolean hear(ClusterState state) {
+        boolean changed = file.read(state);
         moved |= changed;
         return changed;
     }

@@ -19,15 +19,12 @@ causes:
   planned-work:
     summary: A maintenance window is open for the member or the {term:cluster}.
     remedy: Maintenance is in progress. Conditions that are still firing at {detail.until} are notified then.
-  certificate-expiring:
-    summary: The TLS certificate of a member expires soon or has expired.
-    when: [certificate-expiring]
-    remedy:
-      - if: [detail.expired=true]
-        step: >-
-          Renew the expired certificate of {member}. Do not restart any member until then, because it could not reconnect.
-          Afterwards {certificate}.
-      - Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
+  certificate-expired:
+    summary: The TLS certificate of a member has expired. Open connections still work, but new ones fail.
+    explains: [certificate-expiring, connections-failing, member-down, connectivity, leadership, progress]
+    remedy: >-
+      Renew the expired certificate of {member}. Do not restart any member until then, because it could not reconnect.
+      Afterwards {certificate}.
   wrong-group:
     summary: A member belongs to a different {term:cluster} than its peers.
     explains: [member-booting, connectivity, leadership, history, progress, rounds]
@@ -44,6 +41,18 @@ causes:
     summary: A configured member has never been seen in the {term:cluster}.
     explains: [member-down, member-booting, connectivity, leadership, progress, rounds]
     remedy: Compare the settings of {member} with those of its peers, then {restart}.
+  voter-not-started:
+    summary: A voter was added to the {term:cluster} and has not started. It already counts for the quorum.
+    explains: &unmonitored [quorum-lost, quorum-margin, bond-missing, leader-absent, election-fruitless, commit-frozen]
+    remedy: Start the new member {detail.id} and add it to the agent's configuration.
+  unmonitored-member-down:
+    summary: The members have lost a voter that the agent does not monitor.
+    explains: *unmonitored
+    remedy: Find the member with id {detail.id}, start it if it is down, and make sure that the agent's configuration or discovery lists it.
+  duplicate-address:
+    summary: Two configured addresses lead to the same member, so another member is not monitored.
+    explains: [quorum-margin, watcher-blind]
+    remedy: Correct the address of {member} or {detail.original} in the agent's configuration.
   split-at-start:
     summary: The members did not all connect when they started, and may have elected several leaders.
     explains: [connectivity, leadership, history, progress, rounds]
@@ -104,10 +113,11 @@ remedies:
   unknown.tls: "{certificate}."
   unknown.bad-response: To see what is wrong with the response, {inspect}.
   unknown.moved: Correct the address of {member} in the agent's configuration (now {url}). Its peers reach it, so it is running.
-  unknown.unreachable: "{member} is still not responding. {process-state}."
+  unknown.unreachable: "{member} is still not responding and may be starting. {log:error|warn|tls|certificate}."
   unknown.recovering: Wait for the remaining conditions to clear.
   unknown.restored: The agent has just restarted and is checking the evidence again. Read this incident again in 10 seconds.
 
+  certificate-expiring: Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
   crash-loop: To find out why it keeps exiting, {exit-log}.
   connections-failing:
     - if: [detail.failure=tls]

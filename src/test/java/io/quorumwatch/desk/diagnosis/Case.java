@@ -5,6 +5,7 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
@@ -12,6 +13,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
@@ -21,6 +23,7 @@ import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.incident.IncidentLedger;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
@@ -53,6 +56,7 @@ public final class Case {
     public IncidentLedger ledger;
     private final WatchPlan plan;
     private final CaseFile file;
+    private ClusterState agentState;
     private final Map<String, State> members = new LinkedHashMap<>();
     private final Map<String, Verdict> said = new TreeMap<>();
     private List<Maintenance> declared = List.of();
@@ -64,6 +68,7 @@ public final class Case {
         private @Nullable ScrapeFailure failure;
         private final Map<Signal, Double> signals = new HashMap<>();
         private final Map<String, Boolean> links = new HashMap<>();
+        private MemberStatus status = MemberStatus.NONE;
         private boolean restarts;
         private boolean looked = true;
         private @Nullable String group = "5d0c91e7a2";
@@ -75,11 +80,12 @@ public final class Case {
     }
 
     private Case(int size, Map<String, Object> parameters, boolean backwards) {
-        this("zipnet", size, parameters, backwards, Map.of());
+        this("zipnet", PROFILES.profile("zipnet").catalogue(), size, parameters, backwards, Map.of());
     }
 
     private Case(
             String profile,
+            Catalogue catalogue,
             int size,
             Map<String, Object> parameters,
             boolean backwards,
@@ -112,8 +118,9 @@ public final class Case {
                         configs,
                         null),
                 Set.of("committee"),
-                PROFILES.profile(profile).thresholds());
+                catalogue.thresholds());
         file = new CaseFile(plan);
+        agentState = ClusterState.initial(plan);
         ledger = new IncidentLedger(plan);
         calms("partition", null);
     }
@@ -152,12 +159,21 @@ public final class Case {
         return without(profile, size).passes(30);
     }
 
+    /** A healthy cluster of a user profile that extends etcd. */
+    public static Case of(Catalogue catalogue, int size) {
+        return new Case("etcd", catalogue, size, Map.of(), false, Map.of()).passes(30);
+    }
+
+    public Case status(MemberStatus status, String... names) {
+        return each(names, state -> state.status = status);
+    }
+
     public static Case without(String profile, int size, String... conditions) {
         Map<String, ThresholdOverride> off = new HashMap<>();
         for (String condition : conditions) {
             off.put(condition, new ThresholdOverride(false, null, null, null, null));
         }
-        return new Case(profile, size, Map.of(), false, off);
+        return new Case(profile, PROFILES.profile(profile).catalogue(), size, Map.of(), false, off);
     }
 
     /** Time goes on: each second a look at everybody, every five seconds the judges repeat what stands. */
@@ -189,26 +205,28 @@ public final class Case {
                 : MemberReading.failed("acme", name, state.role, now, now, failure, false);
         state.restarts = false;
         var unused = file.read(reading);
-        ledger.hear(reading);
+        agentState = agentState.with(reading);
+        ledger.hear(agentState);
     }
 
     private MemberReading page(String name, State state) {
         Signals.Builder signals = new Signals.Builder();
         state.signals.forEach(signals::set);
         return new MemberReading(
-                "acme",
-                name,
-                state.role,
-                now,
-                now,
-                null,
-                false,
-                state.restarts,
-                signals.build(),
-                state.links,
-                "id-" + name,
-                state.group,
-                state.network);
+                        "acme",
+                        name,
+                        state.role,
+                        now,
+                        now,
+                        null,
+                        false,
+                        state.restarts,
+                        signals.build(),
+                        state.links,
+                        "id-" + name,
+                        state.group,
+                        state.network)
+                .with(signals.build(), state.status);
     }
 
     private void repeat() {
@@ -335,6 +353,7 @@ public final class Case {
         IncidentLedger next = new IncidentLedger(plan);
         next.resume(ledger.memory(now), now);
         ledger = next;
+        agentState = ClusterState.initial(plan);
         return this;
     }
 

@@ -19,6 +19,8 @@ import io.quorumwatch.desk.health.Saying;
 import io.quorumwatch.desk.health.SetClock;
 import io.quorumwatch.desk.health.WatchedClock;
 import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
@@ -100,11 +102,10 @@ class IncidentDeskVertxTest {
 
     @Test
     void publishesAndShowsWhatOpensChangesAndIsResolved() throws Exception {
-        vertx.eventBus()
-                .publish(
-                        Addresses.reading("acme"),
-                        MemberReading.failed(
-                                "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false));
+        ClusterStates.publisher(vertx.eventBus())
+                .accept(ClusterState.initial(ACME)
+                        .with(MemberReading.failed(
+                                "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false)));
         say(down());
         Incident opened = next();
         assertThat(opened.state()).isEqualTo(IncidentState.OPENED);
@@ -141,11 +142,10 @@ class IncidentDeskVertxTest {
     void evidenceThatChangesTheRankingIsNoticedWithoutAVerdict() throws Exception {
         say(down());
         assertThat(next().firstCause().cause()).isEqualTo("unknown");
-        vertx.eventBus()
-                .publish(
-                        Addresses.reading("acme"),
-                        MemberReading.failed(
-                                "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false));
+        ClusterStates.publisher(vertx.eventBus())
+                .accept(ClusterState.initial(ACME)
+                        .with(MemberReading.failed(
+                                "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false)));
         Incident changed = next();
         assertThat(changed.state()).isEqualTo(IncidentState.CHANGED);
         assertThat(changed.firstCause().cause()).isEqualTo("member-stopped");
