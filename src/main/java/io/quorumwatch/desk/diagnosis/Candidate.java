@@ -64,6 +64,14 @@ record Candidate(
         return id.cause().equals(cause);
     }
 
+    /** Whether it is a lasting fault that the evidence clearly shows now. */
+    boolean isCertain() {
+        return status == Status.ACTIVE
+                && likelihood == Likelihood.VERY_LIKELY
+                && !reach.tentative()
+                && reach.happenedAt() == null;
+    }
+
     Candidate as(Status other) {
         return new Candidate(id, other, likelihood, evidence, step, explained, reach);
     }

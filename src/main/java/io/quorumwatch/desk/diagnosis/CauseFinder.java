@@ -79,6 +79,9 @@ public final class CauseFinder {
                 .filter(verdict -> candidate.equals(leading.get(verdict.topic())))
                 .toList())));
         history.store(ranking, leading, now);
+        if (ranking.stream().anyMatch(Candidate::isCertain)) {
+            ranking.sort(Comparator.comparing(history::wasBlip));
+        }
         ranking.removeIf(candidate ->
                 (candidate.status() == Status.FALLBACK || candidate.status().isPast())
                         && history.get(candidate.id()) == null);

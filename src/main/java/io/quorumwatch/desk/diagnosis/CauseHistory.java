@@ -137,7 +137,8 @@ final class CauseHistory {
     }
 
     private boolean mayBeSideEffect(Candidate candidate, List<Candidate> roots, Instant now) {
-        if (candidate.is(Cause.PLANNED_WORK)) {
+        if (candidate.is(Cause.PLANNED_WORK)
+                || (candidate.isCertain() && roots.stream().allMatch(this::wasBlip))) {
             return false;
         }
         if (candidate.explained().isEmpty()
@@ -242,6 +243,12 @@ final class CauseHistory {
     @Nullable
     EstablishedCause get(CauseId id) {
         return established.get(id);
+    }
+
+    /** Whether the cause ended so soon that it may only have been the first sign of another fault. */
+    boolean wasBlip(Candidate candidate) {
+        EstablishedCause cause = established.get(candidate.id());
+        return cause != null && cause.endedWithin(CONFIRMATION) && !candidate.is(Cause.MEMBER_STOPPED);
     }
 
     boolean isRestored(CauseId id) {

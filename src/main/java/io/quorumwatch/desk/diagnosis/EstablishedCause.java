@@ -94,6 +94,10 @@ final class EstablishedCause {
                 best.reach());
     }
 
+    boolean endedWithin(Duration period) {
+        return !restored && recoveredAt != null && recoveredAt.isBefore(foundAt.plus(period));
+    }
+
     boolean isProvisional() {
         return best.status().isProvisional();
     }

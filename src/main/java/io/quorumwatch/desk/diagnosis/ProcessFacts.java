@@ -5,7 +5,9 @@ import io.quorumwatch.desk.evidence.Bonds;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
 import java.time.Duration;
+import java.time.Instant;
 
 /** What several diagnoses of processes have in common. */
 public final class ProcessFacts {
@@ -42,6 +44,17 @@ public final class ProcessFacts {
                 () -> member.name() + " responds, but the response is unusable: "
                         + member.look().failureText(),
                 () -> member.name() + " sends no unusable response");
+    }
+
+    /** Whether all members were silent, and those that have just come back were paused and not merely unreachable. */
+    static Fact allWerePaused(CaseFile file, Instant now) {
+        Instant recently = now.minus(file.plan().staleAfter());
+        boolean paused = file.committee().stream().anyMatch(MemberCase::answers)
+                && file.committee().stream()
+                        .allMatch(member -> member.look().isSilent() || member.resumedAfter(recently));
+        return new Fact(
+                Truth.of(paused),
+                () -> "the activity counters of the members barely moved while they were not responding");
     }
 
     static Fact refusing(MemberCase member) {

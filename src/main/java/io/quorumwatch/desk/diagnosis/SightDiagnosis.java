@@ -143,7 +143,7 @@ final class SightDiagnosis implements Diagnosis {
                 null,
                 List.of(blindness, together),
                 List.of(atOnce),
-                List.of(gone),
+                List.of(gone, ProcessFacts.allWerePaused(file, now)),
                 () -> Step.of(Cause.WATCHER_CUT_OFF));
     }
 

@@ -47,7 +47,8 @@ final class StandstillDiagnosis implements Diagnosis {
                                         + time(member.outage().failsSoSince()),
                 () -> name + " responds and makes progress",
                 () -> name + " has not been scraped yet");
-        List<Fact> required = new ArrayList<>(List.of(still));
+        Fact paused = ProcessFacts.allWerePaused(file, now);
+        List<Fact> required = new ArrayList<>(List.of(member.inCommittee() && paused.isTrue() ? paused : still));
         if (!hung && Starting.concerns(member)) {
             required.add(Starting.isOver(file, member, now));
         }

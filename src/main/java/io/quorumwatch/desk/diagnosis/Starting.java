@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a member that takes connections and says nothing may still be on its way up. A process may listen before it can answer, and
- * etcd answers nobody before it has joined a majority: without one it waits for ever, and to begin it anew helps nobody. Pure.
+ * some systems respond only after joining a majority. Without one they wait indefinitely, and a restart does not help. Pure.
  */
 final class Starting {
 

@@ -175,7 +175,7 @@ public final class Beginning {
 
     /**
      * Whether a majority has answered, and all that have began while the watch was there: then nobody was there before them. Pages that show
-     * nothing before there is a leader, as those of etcd, never show a committee without one that is to come.
+     * nothing before there is a leader never show a committee without one that is to come.
      */
     private static boolean allBeganInView(CaseFile file) {
         int began = 0;

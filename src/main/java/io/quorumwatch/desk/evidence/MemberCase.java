@@ -24,6 +24,7 @@ public final class MemberCase {
     private final LogWitness log = new LogWitness();
     private final Outage outage = new Outage();
     private final Recovery recovery = new Recovery();
+    private final ActivityGap activity = new ActivityGap();
     private final Port port = new Port();
 
     private final IndexMotion index = new IndexMotion();
@@ -46,6 +47,7 @@ public final class MemberCase {
         membership.read(reading);
         port.read(reading);
         if (reading.seen()) {
+            activity.read(page(), reading, look().isSilent());
             outage.ends(reading.answeredAt());
             answered(reading);
         } else {
@@ -211,6 +213,11 @@ public final class MemberCase {
     public boolean seenUp() {
         Instant refused = port.refusedAt();
         return port.answeredSinceRefusal() || (refused == null ? everStarted() : events.saidUpSince(refused));
+    }
+
+    /** Whether it responded again after this time, with counters that show that it was paused. */
+    public boolean resumedAfter(Instant time) {
+        return activity.resumedAfter(time);
     }
 
     /** What its port has shown. */

@@ -6,9 +6,12 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.replay.Replayed;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The order of causes during concurrent faults, recovery and in the resolved incident. */
 class RootCauseTest {
@@ -131,5 +134,20 @@ class RootCauseTest {
         assertThat(after(15).firstCause().cause()).isEqualTo(Cause.MEMBER_STOPPED);
         committee.calms("quorum-margin", null);
         assertThat(after(1).firstCause().subjects()).containsExactly("m2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"110, member-frozen", "300, watcher-cut-off"})
+    void countersShowAfterwardsWhetherTheMembersWerePaused(int activity, String cause) {
+        String[] all = {"m1", "m2", "m3", "aggregator"};
+        committee
+                .signal(Signal.GROUP_ACTIVITY, 0, all)
+                .passes(10)
+                .signal(Signal.GROUP_ACTIVITY, 100, all)
+                .passes(1);
+        committee.isSilent(all).passes(5).fires("watcher-blind");
+        assertThat(after(15).firstCause().likelihood()).isEqualTo(Likelihood.POSSIBLE);
+        committee.answers(all).signal(Signal.GROUP_ACTIVITY, activity, all);
+        assertThat(after(5).firstCause().cause()).isEqualTo(cause);
     }
 }

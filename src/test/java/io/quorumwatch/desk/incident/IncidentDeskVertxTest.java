@@ -101,6 +101,22 @@ class IncidentDeskVertxTest {
     }
 
     @Test
+    void watchingTheSamePlansAgainRebuildsNothing() throws Exception {
+        List<WatchPlan> many = IntStream.range(0, 3000)
+                .mapToObj(number -> plan("c" + number, Map.of(), "m1"))
+                .toList();
+        await(desk.watch(many));
+        IncidentBoard.Picture before = board.picture();
+        await(desk.watch(many));
+        assertThat(board.picture()).isSameAs(before);
+        assertThat(await(desk.memories(Set.of("c7"))))
+                .extracting(ClusterMemory::watched)
+                .containsExactly("c7");
+        await(desk.watch(many.subList(1, many.size())));
+        assertThat(board.picture().blindSpots()).hasSize(before.blindSpots().size() - 1);
+    }
+
+    @Test
     void publishesAndShowsWhatOpensChangesAndIsResolved() throws Exception {
         ClusterStates.publisher(vertx.eventBus())
                 .accept(ClusterState.initial(ACME)
