@@ -167,7 +167,7 @@ public final class BondRules implements Rules {
             findings.reportUnknown(PARTITION, null, committeeUnseen(view, shape), evidence);
         } else if (!shape.known()) {
             findings.reportUnknown(PARTITION, null, UnknownReason.NO_SIGNAL, evidence);
-        } else if (lacking > 0 && SettledBonds.leaderIsConnecting(view, now)) {
+        } else if (lacking > 0 && settled.leaderIsConnecting(view, now)) {
             findings.reportUnknown(PARTITION, null, UnknownReason.MEMBER_HIDDEN, Map::of);
         } else if (lacking > 0) {
             findings.reportTrue(PARTITION, null, now, evidence);

@@ -26,6 +26,8 @@ final class SettledBonds {
     /** The most bonds that members have had since they last joined, of those that have not had all. */
     private final Map<String, Double> most = new HashMap<>();
 
+    private Instant connectingUntil = Instant.MIN;
+
     void keepOnly(Set<String> members) {
         settled.retainAll(members);
         most.keySet().retainAll(members);
@@ -42,6 +44,10 @@ final class SettledBonds {
             forget(member);
         }
         double bonds = member.signals().get(Signal.BONDS);
+        if (member.signals().isTrue(Signal.LEADS)
+                && bonds + 1 < view.state().membership().majority()) {
+            connectingUntil = member.leadsSince().plus(TO_REACH_A_NEW_LEADER);
+        }
         // Not against those who are there: while members come up one by one, each has a bond to everybody for a moment.
         if (bonds >= view.committee().size() - 1) {
             settled.add(member.name());
@@ -80,12 +86,8 @@ final class SettledBonds {
         return next;
     }
 
-    /** Whether the leader has only just taken over or become reachable again, and a majority has yet to connect to it. */
-    static boolean leaderIsConnecting(ClusterView view, Instant now) {
-        MemberView leader = view.singleLeader(now);
-        return leader != null
-                && now.isBefore(leader.leadsSince().plus(TO_REACH_A_NEW_LEADER))
-                && leader.signals().get(Signal.BONDS) + 1
-                        < view.state().membership().majority();
+    /** Whether the leader has only just taken over or become reachable again, and did so without links to a majority. */
+    boolean leaderIsConnecting(ClusterView view, Instant now) {
+        return now.isBefore(connectingUntil) && view.singleLeader(now) != null;
     }
 }
