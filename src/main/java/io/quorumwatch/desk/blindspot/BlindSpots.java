@@ -28,6 +28,7 @@ public final class BlindSpots {
     public static List<BlindSpot> of(CaseFile file, Instant now) {
         List<BlindSpot> spots = new ArrayList<>(MistakenAddresses.of(file));
         spots.addAll(MistakenRoles.of(file));
+        spots.addAll(MembershipBlindSpots.of(file.state()));
         spots.addAll(unavailableProbes(file));
         spots.addAll(DarkLogs.of(file, now));
         return spots;

@@ -24,7 +24,8 @@ final class MistakenRoles {
                         member.name(),
                         BlindSpots.keys(Condition.QUORUM_LOST, Condition.QUORUM_MARGIN, Condition.LEADER_ABSENT),
                         "it is configured as " + role + ", but reports that it is a voter",
-                        "Remove `role: " + role + "` from " + member.name() + " so that its vote is counted."));
+                        "Check the cluster's member list first, because metrics can show a learner as a voter. If it was promoted, remove `role: "
+                                + role + "` from " + member.name() + " so that its vote is counted."));
             }
         }
         return spots;

@@ -44,7 +44,7 @@ class MistakenRolesTest {
         assertThat(BlindSpots.of(file, AT)).singleElement().satisfies(spot -> {
             assertThat(spot.member()).isEqualTo("learner");
             assertThat(spot.conditions()).contains("quorum-lost");
-            assertThat(spot.remedy()).startsWith("Remove `role: learner` from learner");
+            assertThat(spot.remedy()).contains("member list first", "remove `role: learner` from learner");
         });
     }
 
