@@ -72,7 +72,7 @@ class RecordingQueueTest {
             queue.add("kv", "a", "what\nis this?", START);
             queue.add("kv", "a", dated, START.plusSeconds(5));
         }
-        Files.delete(directory.resolve("a.log.times"));
+        Files.delete(recording().resolve("a.log.times"));
         try (RecordedLogs logs = new RecordedLogs(recording(), List.of("a", "b"))) {
             assertThat(logs.members()).containsExactly("a", "b");
             assertThat(logs.next()).isEqualTo(new RecordedLine(START, "a", START + " stdout F what is this?"));
