@@ -24,7 +24,7 @@ class MembershipBlindSpotsTest {
         "member-leaves-discovery, 1 of 3 voters is not watched",
         "member-listed-twice, 1 of 3 voters is not watched",
         "learner-counted-as-voter, a learner as a voter",
-        "learner-role-advice, Check the cluster's member list first"
+        "learner-role-advice, `role: learner` on each learner"
     })
     void explainsTheDifference(String recording, String expected) throws IOException {
         Path directory = Path.of("src/test/resources/findings/etcd", recording);
@@ -39,6 +39,7 @@ class MembershipBlindSpotsTest {
 
         assertThat(BlindSpots.of(file, file.state().reading().answeredAt()))
                 .map(spot -> spot.reason() + " " + spot.remedy())
-                .anyMatch(text -> text.contains(expected));
+                .anyMatch(text -> text.contains(expected))
+                .noneMatch(text -> text.contains("remove `role"));
     }
 }
