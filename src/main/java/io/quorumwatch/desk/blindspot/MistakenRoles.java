@@ -17,7 +17,9 @@ final class MistakenRoles {
         List<BlindSpot> spots = new ArrayList<>();
         for (MemberCase member : file.members()) {
             MemberReading page = member.page();
-            if (!member.inCommittee() && page != null && page.signals().isFalse(Signal.LEARNER)) {
+            if (!file.plan().inCommittee(member.name())
+                    && page != null
+                    && page.signals().isFalse(Signal.LEARNER)) {
                 String role = member.member().role();
                 spots.add(new BlindSpot(
                         file.plan().watched(),
