@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.scrape.Look;
 import java.io.Closeable;
 import java.io.IOException;
@@ -44,7 +45,8 @@ final class PagesWriter implements Closeable {
                     "error", Objects.requireNonNull(look.failure()).word());
         } else {
             json.writeNumberField("status", 200);
-            json.writeStringField("body", PageText.of(page));
+            json.writeStringField(
+                    "body", Urls.scrubResponse(PageText.of(page), look.member().metrics()));
         }
         if (look.extra()) {
             json.writeBooleanField("extra", true);

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.profile.definition.How;
 import io.quorumwatch.profile.definition.IdentityRule;
 import io.quorumwatch.profile.definition.LinkRule;
@@ -165,7 +166,9 @@ public final class ClusterReader implements LookReader {
                 derivation.group(),
                 derivation.network(),
                 null,
-                derivation.complaint(),
+                derivation.complaint() == null || look.member().metrics() == null
+                        ? derivation.complaint()
+                        : Urls.scrub(derivation.complaint(), look.member().metrics()),
                 look.probe() == null
                         ? MemberStatus.NONE
                         : MemberStatus.of(look.probe().connection()));
