@@ -4,11 +4,15 @@ import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.generate.AlertRules;
 import io.quorumwatch.generate.AlertTests;
 import io.quorumwatch.generate.Dashboard;
 import io.quorumwatch.generate.Inhibitions;
 import io.quorumwatch.generate.RunbookPage;
+import io.quorumwatch.generate.Scope;
+import io.quorumwatch.profile.Profiles;
 import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,9 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code generate}: writes what operators load into Prometheus, Alertmanager and Grafana, and the runbook. */
-@Command(
-        description =
-                "Writes alerting rules, their tests, inhibitions, a dashboard or the runbook, from what the agent judges by.")
+@Command(description = "Generate alerting rules, rule tests, inhibition rules, a dashboard or a runbook.")
 final class GenerateCommand extends CommandGroup {
 
     private final Console console;
@@ -37,7 +39,7 @@ final class GenerateCommand extends CommandGroup {
     /** Where the text goes; a mixin, so that it is written once. */
     static final class Destination {
 
-        @Option(names = "--to", paramLabel = "FILE", description = "Writes it there instead of to standard output (-)")
+        @Option(names = "--to", paramLabel = "FILE", description = "Output file; default: standard output (-)")
         private Path file = Path.of("-");
 
         @Mixin
@@ -77,41 +79,59 @@ final class GenerateCommand extends CommandGroup {
         @Option(
                 names = "--runbook-url",
                 paramLabel = "URL",
-                description = "Where the page of 'generate runbook' is published: alerts link to their section of it")
+                description = "URL of the published runbook, for runbook_url annotations")
         private @Nullable String url;
     }
 
-    @Command(description = "Alerting rules for Prometheus: one for each condition, and some for when nobody judges.")
-    int rules(@Mixin Destination to, @Mixin Runbook runbook) {
-        return to.writeDocument(AlertRules.yaml(runbook.url), console);
+    /** Selects the clusters to generate for. */
+    static final class Source {
+
+        @Option(
+                names = "--config",
+                paramLabel = "FILE",
+                description = "Use this configuration's profiles, rules and thresholds; default: all built-in profiles")
+        private @Nullable Path file;
+
+        private Scope scope() throws InvalidConfigException {
+            return file == null
+                    ? Scope.builtIn()
+                    : Scope.of(ConfigLoader.load(file, Commands.vocabulary(Profiles.load())));
+        }
     }
 
-    @Command(description = "Unit tests of these rules, for promtool test rules.")
+    @Command(description = "Prometheus alerting rules: one per condition, plus alerts on the agent itself.")
+    int rules(@Mixin Source source, @Mixin Destination to, @Mixin Runbook runbook) throws InvalidConfigException {
+        return to.writeDocument(AlertRules.yaml(source.scope(), runbook.url), console);
+    }
+
+    @Command(description = "Unit tests for the alerting rules; run them with promtool test rules.")
     int tests(
+            @Mixin Source source,
             @Mixin Destination to,
             @Mixin Runbook runbook,
             @Option(
                             names = "--rules",
                             paramLabel = "FILE",
                             defaultValue = "quorumwatch-rules.yaml",
-                            description =
-                                    "The file of 'generate rules', as seen from that of the tests; default: quorumwatch-rules.yaml")
-                    String rules) {
-        return to.writeDocument(AlertTests.yaml(runbook.url, rules), console);
+                            description = "Rules file, relative to the test file; default: quorumwatch-rules.yaml")
+                    String rules)
+            throws InvalidConfigException {
+        return to.writeDocument(AlertTests.yaml(source.scope(), runbook.url, rules), console);
     }
 
-    @Command(description = "Inhibitions for Alertmanager, so that one fault is told once.")
-    int inhibitions(@Mixin Destination to) {
+    @Command(description = "Alertmanager inhibition rules that suppress duplicate notifications.")
+    int inhibitions(@Mixin Source source, @Mixin Destination to) throws InvalidConfigException {
+        var unused = source.scope(); // The rules are the same for every configuration, but an invalid one is an error.
         return to.writeDocument(Inhibitions.yaml(), console);
     }
 
     @Command(description = "A dashboard for Grafana.")
-    int dashboards(@Mixin Destination to) {
-        return to.writeDocument(Dashboard.json(), console);
+    int dashboards(@Mixin Source source, @Mixin Destination to) throws InvalidConfigException {
+        return to.writeDocument(Dashboard.json(source.scope()), console);
     }
 
-    @Command(description = "The runbook, as a page of Markdown.")
-    int runbook(@Mixin Destination to) {
-        return to.writePage(RunbookPage.markdown(), console);
+    @Command(description = "A Markdown runbook with every condition, cause and fix.")
+    int runbook(@Mixin Source source, @Mixin Destination to) throws InvalidConfigException {
+        return to.writePage(RunbookPage.markdown(source.scope()), console);
     }
 }

@@ -2,8 +2,6 @@ package io.quorumwatch.generate;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.Explanation;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DurationText;
 import java.time.Duration;
@@ -38,30 +36,12 @@ record Alert(
     /** The last word on every condition, which outlives a restart of the agent. */
     static final String LAST_WORD = "quorumwatch:condition_firing:last3m";
 
-    /** What is part of declared work, whichever agent knows of it, and also while that one restarts. */
-    private static final String PLANNED =
-            "on (watched, condition) last_over_time(quorumwatch_condition_planned[3m]) == 1";
-
     /** One for each condition, then those about what no condition can tell: that nobody judges. */
-    static List<Alert> all() {
+    static List<Alert> all(Scope scope) {
         List<Alert> alerts = new ArrayList<>();
-        for (Condition condition : Condition.values()) {
-            alerts.add(of(condition));
-        }
+        ConditionAlert.all(scope).forEach(each -> alerts.add(each.alert()));
         alerts.addAll(unwatched());
         return alerts;
-    }
-
-    /** Its severity is that of the series, so that it becomes as loud as the condition when that does. */
-    static Alert of(Condition condition) {
-        return new Alert(
-                condition.key(),
-                "max without (instance, pod) (" + LAST_WORD + "{condition=\"" + condition.key() + "\"}) == 1 unless "
-                        + PLANNED,
-                Duration.ZERO,
-                new TreeMap<>(Map.of("audience", condition.audience().word())),
-                "{{ $labels.watched }}: " + condition.summary(),
-                Explanation.of(condition));
     }
 
     /** When there is no agent to say what is wrong, or it has nothing to go by. */
@@ -72,16 +52,17 @@ record Alert(
                         "absent(quorumwatch_info)",
                         Duration.ofMinutes(2),
                         labels(Severity.PAGE, ClusterConfig.AGENT),
-                        "no Quorumwatch agent is scraped: nobody watches the clusters",
-                        "Prometheus gets metrics from no agent, so no other alert of Quorumwatch can fire. Start the agent, or"
-                                + " correct the scrape configuration."),
+                        "No Quorumwatch agent is being scraped",
+                        "Prometheus has no metrics from any agent, so no other Quorumwatch rule can fire. Start the"
+                                + " agent or fix the scrape configuration."),
                 new Alert(
                         "agent-down",
                         "up == 0 and on (job, instance) last_over_time(quorumwatch_info[1d]) and on () quorumwatch_info",
                         Duration.ofMinutes(2),
                         labels(Severity.WARNING, ClusterConfig.AGENT),
-                        "the agent at {{ $labels.instance }} is not reached",
-                        "Another agent is still there. What only this one watches is not watched."),
+                        "Quorumwatch agent {{ $labels.instance }} is down",
+                        "Other agents are up, but clusters that only this agent covers are unmonitored. Check its"
+                                + " process and network path."),
                 new Alert(
                         "cluster-unjudged",
                         "max without (instance, pod, component, status)"
@@ -90,9 +71,9 @@ record Alert(
                                 + " unless on (watched) " + LAST_WORD + " == 1",
                         Duration.ofMinutes(5),
                         labels(Severity.WARNING, null),
-                        "{{ $labels.watched }}: cannot be judged",
-                        "The cluster is not ready, and yet no condition fires: what is seen of it does not suffice to tell, or a judge"
-                                + " is silent. /health says which, and /api/v1/blind-spots what would help."));
+                        "{{ $labels.watched }}: Cluster health is unknown",
+                        "The cluster is not reported as ready, but no condition is firing: data is missing or stale."
+                                + " See /health for the reason and /api/v1/blind-spots for missing inputs."));
     }
 
     private static SortedMap<String, String> labels(Severity severity, @Nullable String watched) {

@@ -39,7 +39,7 @@ final class Panels {
                     "{{watched}}"),
             panel(
                     null,
-                    "What fires",
+                    "Firing conditions",
                     TABLE,
                     HALF,
                     "max by (watched, condition, severity) (quorumwatch_condition_firing) == 1",
@@ -60,14 +60,14 @@ final class Panels {
                     "{{watched}} {{condition}}"),
             panel(
                     Concern.BOND,
-                    "Members that may still fail",
+                    "Failure tolerance",
                     NUMBERS,
                     THIRD,
                     "min by (watched) (quorumwatch_failure_tolerance)",
                     "{{watched}}"),
             panel(
                     null,
-                    "What fires as part of declared work",
+                    "Silenced by maintenance",
                     TABLE,
                     THIRD,
                     "max by (watched, condition) (quorumwatch_condition_planned) == 1",
@@ -91,10 +91,17 @@ final class Panels {
             panel(Concern.LEADER, "Roles", Look.states(roles()), HALF, roleNumber(), "{{member}}"),
             panel(
                     Concern.MEMBER,
-                    "Members that answer",
-                    Look.states(new State("silent", "red"), new State("answers", "green")),
+                    "Member availability",
+                    Look.states(new State("down", "red"), new State("up", "green")),
                     HALF,
                     "max by (member) (quorumwatch_member_up{watched=~'$watched'})",
+                    "{{member}}"),
+            panel(
+                    Concern.MEMBER,
+                    "Time until TLS certificates expire",
+                    SECONDS,
+                    THIRD,
+                    "min by (member) (quorumwatch_member_certificate_expiry_timestamp_seconds{watched=~'$watched'}) - time()",
                     "{{member}}"),
             panel(
                     Concern.LEADER,
@@ -107,15 +114,15 @@ final class Panels {
                     "changes in 15 minutes"),
             panel(
                     Concern.BOND,
-                    "Bonds",
+                    "Connected peers",
                     NUMBERS,
                     THIRD,
                     "min by (member) (quorumwatch_bonds{watched=~'$watched'})",
                     "{{member}}"),
             panel(
                     Concern.BOND,
-                    "Links",
-                    Look.states(new State("cut", "red"), new State("up", "green")),
+                    "Peer connections",
+                    Look.states(new State("down", "red"), new State("up", "green")),
                     THIRD,
                     "min by (member, peer) (quorumwatch_link_up{watched=~'$watched'})",
                     "{{member}} → {{peer}}"),
@@ -170,7 +177,7 @@ final class Panels {
                     NUMBERS,
                     THIRD,
                     "max by (member) (quorumwatch_messages_open{watched=~'$watched'})",
-                    "not settled on {{member}}",
+                    "open on {{member}}",
                     "max by (member) (quorumwatch_messages_invalid{watched=~'$watched'})",
                     "invalid on {{member}}"),
             panel(
@@ -185,21 +192,21 @@ final class Panels {
             panel(null, "Agents", TABLE, THIRD, "quorumwatch_info", ""),
             panel(
                     Concern.WATCHER,
-                    "Time since the start",
+                    "Uptime",
                     SECONDS,
                     THIRD,
                     "time() - quorumwatch_process_start_time_seconds",
                     "{{instance}}"),
             panel(
                     Concern.WATCHER,
-                    "Looks that failed, per second",
+                    "Failed scrapes per second",
                     NUMBERS,
                     THIRD,
                     "sum by (watched, result) (rate(quorumwatch_scrapes_total{result!='ok'}[$__rate_interval])) > 0",
                     "{{watched}} {{result}}"),
             panel(
                     null,
-                    "Duration of a look, 95th percentile",
+                    "Scrape duration, 95th percentile",
                     SECONDS,
                     THIRD,
                     "histogram_quantile(0.95, sum by (watched, le)"
@@ -207,7 +214,7 @@ final class Panels {
                     "{{watched}}"),
             panel(
                     null,
-                    "Pages read",
+                    "Scrape traffic",
                     BYTES_PER_SECOND,
                     THIRD,
                     "sum by (watched) (rate(quorumwatch_scrape_bytes_total[$__rate_interval]))",

@@ -31,7 +31,7 @@ class ExpressionsTest {
     private static final Set<String> ALWAYS_THERE = Set.of("instance", "job", "le");
 
     static Stream<String> expressions() {
-        return Stream.concat(Alert.all().stream().map(Alert::expression), shown());
+        return Stream.concat(Alert.all(Scope.builtIn()).stream().map(Alert::expression), shown());
     }
 
     private static Stream<String> shown() {

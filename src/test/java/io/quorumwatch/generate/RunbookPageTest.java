@@ -2,9 +2,12 @@ package io.quorumwatch.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Explanation;
 import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.desk.diagnosis.CauseGuide;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +42,8 @@ class RunbookPageTest {
 
     @Test
     void everyAlertAndEveryLinkLeadsToAHeading() {
-        assertThat(anchors()).containsAll(Alert.all().stream().map(Alert::key).toList());
+        assertThat(anchors())
+                .containsAll(Alert.all(Scope.builtIn()).stream().map(Alert::key).toList());
         List<String> links = found("(?<=]\\(#)[^)]+");
         assertThat(links).hasSizeGreaterThan(100);
         assertThat(anchors()).containsAll(links);
@@ -49,7 +53,7 @@ class RunbookPageTest {
     void everyLimitIsNamedWithItsNumber() {
         assertThat(Arrays.stream(Condition.values()).flatMap(condition -> Explanation.limits(condition).stream()))
                 .contains(Limit.values());
-        assertThat(PAGE).contains("`raft-lag-entries` 5", "`leader-changes` cluster size + 1", "`blind-share` 33.3 %");
+        assertThat(PAGE).contains("`raft-lag-entries` 5", "`leader-changes` 4", "`blind-share` 0.33");
     }
 
     @Test
@@ -57,7 +61,25 @@ class RunbookPageTest {
         assertThat(PAGE)
                 .contains(
                         "warning after 8s, page after 1m, for on-call",
-                        "warning after 2 × round-period + round-deadline, for on-call",
+                        "warning after 21s, for on-call",
                         "critical after 5s");
+    }
+
+    @Test
+    void containsEveryFixOfEveryProfile() {
+        for (RuleSet rules : Scope.builtIn().ruleSets()) {
+            Runbook generic = Runbook.of(Catalogue.DEFAULT);
+            Runbook.of(rules.plan().catalogue()).remedies().forEach((name, remedies) -> {
+                String key = name.replaceFirst("[.].*", "");
+                boolean disabled = rules.plan().condition(key) != null
+                        && !rules.conditions().contains(key);
+                if (!disabled && !remedies.equals(generic.remedies().get(name))) {
+                    assertThat(CauseGuide.steps(rules.plan(), key))
+                            .as("%s %s", rules.names(), name)
+                            .isNotEmpty()
+                            .allMatch(PAGE::contains);
+                }
+            });
+        }
     }
 }

@@ -53,7 +53,11 @@ class GeneratedFilesIT {
 
     @Test
     void promtoolFindsTheRulesRightAndTheirTestsPass() {
-        for (List<String> more : List.of(List.<String>of(), List.of("--runbook-url", "https://wiki.example/quorum"))) {
+        String config = Path.of("src/test/resources/generate/quorumwatch.yaml")
+                .toAbsolutePath()
+                .toString();
+        for (List<String> more : List.of(
+                List.<String>of(), List.of("--config", config, "--runbook-url", "https://wiki.example/quorum"))) {
             Path rules = generate("rules", "quorumwatch-rules.yaml", more.toArray(String[]::new));
             Path tests = generate("tests", "tests.yaml", more.toArray(String[]::new));
             assertThat(succeeds("promtool", "check", "rules", rules.toString()))
@@ -103,15 +107,16 @@ class GeneratedFilesIT {
                     "only what etcd has not is without data, the journal, which is switched off, and declared work",
                     Waiting.LIMIT,
                     () -> assertThat(panelsWithoutData(dashboard, prometheus))
-                            .containsExactly(
+                            .containsExactlyInAnyOrder(
                                     "Age of a chain's newest block",
                                     "Journal and configuration in the last hour",
                                     "Messages between chains",
                                     "Participants of the last round",
                                     "Rounds per minute",
+                                    "Time until TLS certificates expire",
                                     "Time between rounds",
                                     "Time until tickets expire",
-                                    "What fires as part of declared work"));
+                                    "Silenced by maintenance"));
         }
     }
 

@@ -1,0 +1,118 @@
+package io.quorumwatch.generate;
+
+import io.quorumwatch.bus.Audience;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionText;
+import io.quorumwatch.desk.diagnosis.CauseGuide;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The alerting rule of a condition. Clusters whose text differs get separate rules, so that each alert quotes its own thresholds.
+ *
+ * @param cluster a cluster that the rule matches, for the generated tests
+ * @param severity the highest severity of the condition
+ */
+record ConditionAlert(Alert alert, String cluster, Severity severity) {
+
+    /** Writes literal opening braces in a Prometheus template. */
+    static final String LITERAL_BRACES = "{{ \"{{\" }}";
+
+    private static final String CLUSTER_LABEL = "{{ $labels.watched }}";
+    private static final String IN_MAINTENANCE =
+            "on (watched, condition) last_over_time(quorumwatch_condition_planned[3m]) == 1";
+
+    private record Text(String summary, String description, Audience audience, Severity severity) {}
+
+    static List<ConditionAlert> all(Scope scope) {
+        List<ConditionAlert> alerts = new ArrayList<>();
+        Map<String, List<RuleSet>> conditions = scope.byCondition();
+        if (scope.isConfigured()) {
+            conditions.forEach((key, users) -> alerts.addAll(perCluster(key, users)));
+        } else {
+            // A configuration can enable any built-in condition.
+            Condition.keys().forEach(key -> conditions.putIfAbsent(key, List.of()));
+            conditions.forEach((key, users) -> alerts.add(forAnyCluster(key, users)));
+        }
+        return alerts;
+    }
+
+    /** The most common variant matches by exclusion, so that clusters added later still alert. */
+    private static List<ConditionAlert> perCluster(String key, List<RuleSet> users) {
+        Map<Text, List<String>> variants = RuleSet.variants(users, rules -> List.of(text(key, rules, "")));
+        List<String> common = Collections.max(variants.values(), Comparator.comparingInt(List::size));
+        List<String> others = variants.values().stream()
+                .filter(names -> !names.equals(common))
+                .flatMap(List::stream)
+                .toList();
+        List<ConditionAlert> alerts = new ArrayList<>();
+        variants.forEach((text, names) -> alerts.add(
+                of(key, text, names.equals(common) ? matcher("!~", others) : matcher("=~", names), names.get(0))));
+        return alerts;
+    }
+
+    private static ConditionAlert forAnyCluster(String key, List<RuleSet> users) {
+        boolean uniform =
+                RuleSet.variants(users, rules -> List.of(text(key, rules, ""))).size() == 1;
+        RuleSet rules = uniform || !Condition.keys().contains(key)
+                ? users.get(0)
+                : new RuleSet(List.of(), CauseGuide.examplePlan(Catalogue.DEFAULT));
+        String note =
+                rules.limits(key).isEmpty() ? "" : " This text quotes default thresholds; the cluster's may differ.";
+        return of(key, text(key, rules, note), "", "acme");
+    }
+
+    private static Text text(String key, RuleSet rules, String note) {
+        ConditionText text = rules.plan().text();
+        String remedy = text.remedy(key, null);
+        boolean needsIncident = remedy == null || remedy.matches("(?s).*\\{[a-z].*");
+        String next = rules.isAgent()
+                ? "See /health/agent for details."
+                : "Run `quorumwatch explain " + Scope.CLUSTER + "` for the cause and next step.";
+        String description = Stream.of(text.description(key, null) + note, needsIncident ? "" : remedy, next)
+                .filter(part -> !part.isBlank())
+                .map(RunbookPage::sentence)
+                .collect(Collectors.joining(" "));
+        return new Text(
+                text.summary(key, null),
+                description,
+                rules.spec(key).audience(),
+                rules.spec(key).loudest());
+    }
+
+    private static ConditionAlert of(String key, Text text, String matcher, String cluster) {
+        TreeMap<String, String> labels =
+                new TreeMap<>(Map.of("audience", text.audience().word()));
+        if (matcher.contains("=~")) {
+            labels.put("variant", cluster); // promtool rejects two rules with the same name and labels.
+        }
+        Alert alert = new Alert(
+                key,
+                "max without (instance, pod) (" + Alert.LAST_WORD + "{condition=\"" + key + "\"" + matcher
+                        + "}) == 1 unless " + IN_MAINTENANCE,
+                Duration.ZERO,
+                labels,
+                CLUSTER_LABEL + ": " + template(text.summary()),
+                template(text.description()));
+        return new ConditionAlert(alert, cluster, text.severity());
+    }
+
+    private static String matcher(String operator, List<String> clusters) {
+        return clusters.isEmpty()
+                ? ""
+                : ", watched" + operator + "\"" + String.join("|", clusters).replace(".", "[.]") + "\"";
+    }
+
+    private static String template(String text) {
+        return text.replace("{{", LITERAL_BRACES).replace(Scope.CLUSTER, CLUSTER_LABEL);
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorumwatch.generate;
+
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Parameters;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.definition.Profile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What generated files cover: the clusters of a configuration, or every built-in profile with its defaults. */
+public final class Scope {
+
+    /** Stands in for the cluster's name in generated text. */
+    static final String CLUSTER = "CLUSTER_NAME";
+
+    private static final int EXAMPLE_SIZE = 3;
+
+    private final List<RuleSet> ruleSets;
+    private final boolean configured;
+
+    private Scope(List<RuleSet> ofClusters, boolean configured) {
+        RuleSet agent = new RuleSet(List.of(ClusterConfig.AGENT), WatchPlan.ofAgent());
+        this.ruleSets = Stream.concat(ofClusters.stream(), Stream.of(agent)).toList();
+        this.configured = configured;
+    }
+
+    /** Covers one example cluster per built-in profile. */
+    public static Scope builtIn() {
+        Profiles profiles = Profiles.load();
+        return new Scope(
+                profiles.names().stream()
+                        .map(profiles::profile)
+                        .map(profile -> new RuleSet(List.of(profile.name()), profile.plan(example(profile))))
+                        .toList(),
+                false);
+    }
+
+    /** Covers the configured clusters. Clusters with the same settings are described once. */
+    public static Scope of(AgentConfig config) {
+        Map<List<Object>, List<ClusterConfig>> groups = config.clusters().stream()
+                .collect(Collectors.groupingBy(Scope::settings, LinkedHashMap::new, Collectors.toList()));
+        return new Scope(groups.values().stream().map(Scope::ruleSet).toList(), true);
+    }
+
+    boolean isConfigured() {
+        return configured;
+    }
+
+    List<RuleSet> ruleSets() {
+        return ruleSets;
+    }
+
+    /** Returns the rule sets that evaluate each condition, by condition key in alphabetical order. */
+    Map<String, List<RuleSet>> byCondition() {
+        Map<String, List<RuleSet>> users = new TreeMap<>();
+        for (RuleSet rules : ruleSets) {
+            rules.conditions()
+                    .forEach(key -> users.computeIfAbsent(key, unused -> new ArrayList<>())
+                            .add(rules));
+        }
+        return users;
+    }
+
+    private static List<Object> settings(ClusterConfig cluster) {
+        return List.of(
+                cluster.profile(),
+                cluster.pollEvery(),
+                cluster.parameters(),
+                cluster.thresholds(),
+                cluster.options(),
+                cluster.members().stream().map(MemberConfig::role).sorted().toList());
+    }
+
+    private static RuleSet ruleSet(List<ClusterConfig> clusters) {
+        ClusterConfig first = clusters.get(0);
+        ClusterConfig unnamed = new ClusterConfig(
+                        CLUSTER,
+                        first.profile(),
+                        first.pollEvery(),
+                        first.scrapeTimeout(),
+                        first.critical(),
+                        first.parameters(),
+                        first.thresholds(),
+                        first.members(),
+                        null)
+                .withOptions(first.options());
+        return new RuleSet(
+                clusters.stream().map(ClusterConfig::name).toList(),
+                Profiles.load().profile(first).plan(unnamed));
+    }
+
+    private static ClusterConfig example(Profile profile) {
+        Duration interval = profile.terms().pollEvery();
+        MemberConfig member =
+                new MemberConfig("member", profile.terms().defaultRole(), null, MemberConfig.Access.PLAIN, null);
+        return new ClusterConfig(
+                CLUSTER,
+                profile.name(),
+                interval,
+                interval,
+                true,
+                new Parameters(profile.terms().defaults()),
+                Map.of(),
+                Collections.nCopies(EXAMPLE_SIZE, member),
+                null);
+    }
+}
