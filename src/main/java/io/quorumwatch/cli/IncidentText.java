@@ -94,6 +94,9 @@ final class IncidentText {
     }
 
     private static String meaning(JsonNode finding) {
+        if (finding.hasNonNull("summary")) {
+            return ": " + finding.path("summary").asText();
+        }
         Condition condition = Condition.ofKey(finding.path("condition").asText());
         return condition == null ? "" : ": " + condition.summary();
     }
@@ -131,6 +134,7 @@ final class IncidentText {
     }
 
     private static String likelihood(JsonNode cause) {
-        return cause.path("likelihood").asText().replace('_', ' ');
+        return cause.path("likelihood").asText().replace('_', ' ')
+                + (cause.path("recovered").asBoolean() ? ", recovered" : "");
     }
 }

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes secrets from URLs before they are shown or stored. Providers put keys in the path as well as in the query, and a key cannot be
@@ -28,6 +29,8 @@ public final class Urls {
             "(?<scheme>[A-Za-z][A-Za-z0-9+.-]*://)?(?:[^/?#]*@)?(?<server>[^/?#]*)(?<path>[^?#]*)(?:\\?(?<query>[^#]*))?(?<fragment>#.*)?",
             Pattern.DOTALL);
     private static final Pattern SERVER = Pattern.compile("(\\[[^]]*]|[^:]*)(:\\d{1,5})?");
+    private static final Pattern JSON_START = Pattern.compile("\\s*[{\\[]");
+    private static final Pattern JSON_STRING = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?");
     private static final Pattern URL_IN_TEXT = Pattern.compile("(?i)https?://[^\\s\"<>]*[^\\s\"<>'.,;:)]");
 
     /** Shorter values, such as the 1 of {@code ?chain=1}, would match ordinary text. */
@@ -72,10 +75,35 @@ public final class Urls {
         if (!target.isEmpty()) {
             scrubbed = scrubbed.replace(target, redact(target));
         }
-        for (String secret : secrets(url)) {
-            scrubbed = scrubbed.replace(secret, REDACTED);
+        return withoutSecrets(scrubbed, secrets(url));
+    }
+
+    /** Scrubs the messages in a JSON response. Metrics and single words are data that may equal a path segment, so they are kept. */
+    public static String scrubResponse(String body, @Nullable URI url) {
+        List<String> secrets = url == null ? List.of() : secrets(url);
+        if (secrets.isEmpty() || !JSON_START.matcher(body).lookingAt()) {
+            return body;
         }
-        return scrubbed;
+        return JSON_STRING
+                .matcher(body)
+                .replaceAll(string -> Matcher.quoteReplacement(
+                        string.group().matches("(?s).*[ /=:].*")
+                                ? withoutSecrets(string.group(), secrets)
+                                : string.group()));
+    }
+
+    /** Also removes the start of a secret at the end of the text, which may have been truncated. */
+    private static String withoutSecrets(String text, List<String> secrets) {
+        String ellipsis = text.endsWith("…") ? "…" : "";
+        String result = text.substring(0, text.length() - ellipsis.length());
+        for (String secret : secrets) {
+            result = result.replace(secret, REDACTED);
+            int start = result.lastIndexOf(secret.substring(0, MIN_SECRET_LENGTH));
+            if (start >= 0 && secret.startsWith(result.substring(start))) {
+                result = result.substring(0, start) + REDACTED;
+            }
+        }
+        return result + ellipsis;
     }
 
     /** Returns the parts of a URL that may be secret, both encoded and decoded, longest first. */

@@ -33,7 +33,7 @@ class ExplainCommandTest {
                   2026-05-01T12:00:55.000Z  PAGE  round-stall: no round was finalized in time
 
                 resolved conditions, oldest first
-                  2026-05-01T12:00:32.000Z  WARNING  member-down on m2: a member does not answer
+                  2026-05-01T12:00:32.000Z  WARNING  member-down on m2: a member is down or unreachable
 
                 1. member-stopped on m2, m3  very likely
                    for      m2 refuses
@@ -54,7 +54,7 @@ class ExplainCommandTest {
                   no active conditions
 
                 resolved conditions, oldest first
-                  2026-05-01T12:00:32.000Z  WARNING  member-down on m2: a member does not answer
+                  2026-05-01T12:00:32.000Z  WARNING  member-down on m2: a member is down or unreachable
                 """);
     }
 

@@ -31,4 +31,21 @@ class UrlsTest {
         assertThat(Urls.scrub("POST /v2/abc?chain=1&key=top%2Fsecret: 1 bad key top/secret (see https://b/abc).", url))
                 .isEqualTo("POST /v2/REDACTED?REDACTED: 1 bad key REDACTED (see https://b/REDACTED).");
     }
+
+    @Test
+    void scrubsATruncatedSecret() {
+        assertThat(Urls.scrub("bad key 01234567…", URI.create("https://a/0123456789")))
+                .isEqualTo("bad key REDACTED…");
+    }
+
+    @Test
+    void keepsDataThatEqualsAPathSegment() {
+        URI url = URI.create("http://proxy/server/metrics");
+        String escapes = "[\"" + "\\n".repeat(100_000) + "\"]";
+
+        assertThat(Urls.scrubResponse("server_up 1\n", url)).isEqualTo("server_up 1\n");
+        assertThat(Urls.scrubResponse("{\"server\":\"bad key server\"}", url))
+                .isEqualTo("{\"server\":\"bad key REDACTED\"}");
+        assertThat(Urls.scrubResponse(escapes, url)).isEqualTo(escapes);
+    }
 }

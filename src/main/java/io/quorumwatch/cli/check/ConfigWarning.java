@@ -31,7 +31,7 @@ public record ConfigWarning(String key, String reason, String text) {
 
     /** All of the configuration. */
     static List<ConfigWarning> of(AgentConfig config, Instant now) {
-        List<ConfigWarning> warnings = new ArrayList<>();
+        List<ConfigWarning> warnings = new ArrayList<>(LiteralValues.warnings(config));
         for (Maintenance work : config.maintenance()) {
             if (!work.isOver(now)) {
                 unknownNames(work, config.clusters(), warnings);

@@ -9,6 +9,7 @@ import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.profile.Profiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,10 @@ final class ConfigWords {
     /** The parameters that have the value which the profile assumes when nothing is written. */
     static Set<String> defaults(ClusterConfig cluster, ConfigVocabulary vocabulary) {
         Set<String> names = new TreeSet<>();
-        vocabulary.profile(cluster.profile()).defaults().forEach((name, value) -> {
+        ConfigVocabulary.ProfileTerms terms = cluster.userProfile() == null
+                ? vocabulary.profile(cluster.profile())
+                : Profiles.load().profile(cluster).terms();
+        terms.defaults().forEach((name, value) -> {
             if (value.equals(cluster.parameters().values().get(name))) {
                 names.add(name);
             }

@@ -3,7 +3,9 @@ package io.quorumwatch.cli.check;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigVocabulary;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -42,8 +44,17 @@ public final class LiveCheckCommand extends CheckCommand {
         looks.get().lookAtAll(config, new LiveLook.Told() {
             @Override
             public void discovered(String watched, int members, List<String> problems) {
-                report.discovered(watched, members, problems);
-                if (!problems.isEmpty()) {
+                List<String> all = new ArrayList<>(problems);
+                for (ClusterConfig cluster : config.clusters()) {
+                    if (members == 0
+                            && all.isEmpty()
+                            && cluster.name().equals(watched)
+                            && cluster.members().isEmpty()) {
+                        all.add("no members found in " + String.join(", ", ConfigWords.discovery(cluster.discover())));
+                    }
+                }
+                report.discovered(watched, members, all);
+                if (!all.isEmpty()) {
                     failed.incrementAndGet();
                 }
             }

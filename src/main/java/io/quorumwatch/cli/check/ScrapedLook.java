@@ -4,9 +4,13 @@ import io.quorumwatch.assembly.Version;
 import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.DiscoveredMembers;
 import io.quorumwatch.cli.console.CommandFailure;
-import io.quorumwatch.cli.inspect.MissingSignal;
 import io.quorumwatch.cli.inspect.PageExplainer;
+import io.quorumwatch.cli.inspect.ProfileExplainer;
+import io.quorumwatch.cli.inspect.ProfileExplainer.Explanation;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.ScrapeSettings;
@@ -82,20 +86,41 @@ public final class ScrapedLook implements LiveLook {
 
     private void tell(AgentConfig config, Timed timed, Told told) {
         Look look = timed.look();
-        String profile = config.clusters().stream()
-                .filter(cluster -> cluster.name().equals(look.watched()))
+        ClusterConfig cluster = config.clusters().stream()
+                .filter(each -> each.name().equals(look.watched()))
                 .findFirst()
-                .orElseThrow()
-                .profile();
-        List<MissingSignal> missing = look.failure() != null
-                ? List.of()
-                : explainer.explain(profile, look.member().role(), look.page()).missing();
+                .orElseThrow();
+        String member = look.member().name();
+        if (look.failure() != null) {
+            told.looked(new TargetLook(
+                    look.watched(), member, timed.took(), look.failure().word(), look.error(), List.of()));
+            return;
+        }
+        Explanation explanation =
+                explainerFor(cluster).explain(cluster.profile(), look.member().role(), look.page());
+        // Every Prometheus client exports process_*, so those metrics say nothing about the system.
+        boolean mismatch =
+                profiles.profile(cluster).voters().contains(look.member().role())
+                        && explanation.found().stream()
+                                .flatMap(found -> found.families().stream())
+                                .allMatch(family -> family.startsWith("process_"));
+        String error = "no " + cluster.profile()
+                + " metrics found; check the profile and URL, or wait until the member has started";
         told.looked(new TargetLook(
                 look.watched(),
-                look.member().name(),
+                member,
                 timed.took(),
-                look.failure() == null ? null : look.failure().word(),
-                look.error(),
-                missing));
+                mismatch ? "no_signals" : null,
+                mismatch ? error : null,
+                explanation.missing()));
+    }
+
+    private ProfileExplainer explainerFor(ClusterConfig cluster) {
+        UserProfile custom = cluster.userProfile();
+        try {
+            return custom == null ? explainer : explainer.with(custom.files());
+        } catch (InvalidConfigException e) {
+            throw new IllegalStateException("the profile was valid when it was loaded", e);
+        }
     }
 }

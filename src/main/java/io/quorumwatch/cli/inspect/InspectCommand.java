@@ -6,6 +6,8 @@ import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.cli.inspect.ProfileExplainer.Explanation;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.ProfileFiles;
 import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.ExpositionParser;
 import io.quorumwatch.source.exposition.LineFinding;
@@ -13,6 +15,7 @@ import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.PageFormat;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -45,7 +48,10 @@ public final class InspectCommand implements Callable<Integer> {
             description = "A file, - for standard input, or an HTTP(S) URL, optionally with user:password@")
     private String place = "-";
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "Profile name; required unless --samples is given")
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "Profile name or YAML file; required unless --samples is given")
     private @Nullable String profile;
 
     @Option(names = "--role", paramLabel = "NAME", description = "The member's role; default: the profile's default")
@@ -65,7 +71,7 @@ public final class InspectCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InvalidConfigException {
         if (profile == null && !samples) {
             throw CommandFailure.usage("inspect needs a profile; add --profile "
                     + String.join("|", new TreeSet<>(explainer.get().profiles())) + ", or --samples");
@@ -74,7 +80,10 @@ public final class InspectCommand implements Callable<Integer> {
         List<LineFinding> findings = new ArrayList<>();
         PageFormat pages = meaning == null ? PageFormat.EXPOSITION : meaning.explainer.format(meaning.profile);
         PageParser parser = pages == PageFormat.EXPOSITION
-                ? ExpositionParser.forEverything(ExpositionLimits.DEFAULT, findings::add)
+                ? ExpositionParser.forEverything(
+                        ExpositionLimits.DEFAULT,
+                        finding -> findings.add(new LineFinding(
+                                finding.line(), finding.reason(), PageSource.scrub(finding.excerpt(), place))))
                 : pages.parsers(
                                 meaning == null ? Set.of() : meaning.explainer.families(meaning.profile),
                                 ExpositionLimits.DEFAULT)
@@ -84,7 +93,15 @@ public final class InspectCommand implements Callable<Integer> {
         if (result.failure() != null) {
             throw CommandFailure.failed(unusable(pages, result.failure(), findings));
         }
+        if (result.page().samples().isEmpty()) {
+            console.err().println("quorumwatch: warning: no samples found");
+        }
         if (samples || meaning == null) {
+            if (!findings.isEmpty()) {
+                console.err()
+                        .println("quorumwatch: warning: malformed lines were skipped, starting at line "
+                                + findings.get(0).line());
+            }
             new SampleLines(console.out()).write(result.page().samples());
             return ExitCode.OK;
         }
@@ -95,15 +112,25 @@ public final class InspectCommand implements Callable<Integer> {
         explanation.found().forEach(report::found);
         explanation.missing().forEach(report::missing);
         if (explanation.complaint() != null) {
-            report.complaint(explanation.complaint());
+            report.complaint(PageSource.scrub(explanation.complaint(), place));
         }
         return ExitCode.OK;
     }
 
     private record Meaning(ProfileExplainer explainer, String profile, String role) {}
 
-    private Meaning meaning(String wanted) {
-        ProfileExplainer known = explainer.get();
+    private Meaning meaning(String nameOrFile) throws InvalidConfigException {
+        ProfileExplainer builtIn = explainer.get();
+        if (!nameOrFile.matches("(?i).*\\.ya?ml")) {
+            return meaning(builtIn, nameOrFile);
+        }
+        ProfileExplainer extended = builtIn.with(List.of(ProfileFiles.read(Path.of(nameOrFile))));
+        Set<String> added = new TreeSet<>(extended.profiles());
+        added.removeAll(builtIn.profiles());
+        return meaning(extended, added.stream().findFirst().orElse(nameOrFile));
+    }
+
+    private Meaning meaning(ProfileExplainer known, String wanted) {
         mustBeOneOf("profile", wanted, known.profiles());
         List<String> roles = known.roles(wanted);
         if (role != null) {

@@ -3,6 +3,8 @@ package io.quorumwatch.cli.inspect;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.SignalNeeds;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.Source;
@@ -19,7 +21,21 @@ import org.jspecify.annotations.Nullable;
 /** Explains a page by the profiles that the agent reads it with. */
 public final class PageExplainer implements ProfileExplainer {
 
-    private final Profiles profiles = Profiles.load();
+    private final Profiles profiles;
+
+    /** Explains with the built-in profiles. */
+    public PageExplainer() {
+        this(Profiles.load());
+    }
+
+    private PageExplainer(Profiles profiles) {
+        this.profiles = profiles;
+    }
+
+    @Override
+    public ProfileExplainer with(List<UserProfile.File> files) throws InvalidConfigException {
+        return new PageExplainer(profiles.with(files));
+    }
 
     @Override
     public Set<String> profiles() {

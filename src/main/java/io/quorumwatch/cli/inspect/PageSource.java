@@ -105,6 +105,11 @@ final class PageSource {
         return isAddress(place) ? Urls.redact(UserInfo.without(place)) : place;
     }
 
+    /** Removes the URL's secrets from text that the member returned. */
+    static String scrub(String text, String place) {
+        return isAddress(place) ? Urls.scrub(text, URI.create(place)) : text;
+    }
+
     private static boolean isAddress(String place) {
         String scheme = place.toLowerCase(Locale.ROOT);
         return scheme.startsWith("http://") || scheme.startsWith("https://");

@@ -1,5 +1,7 @@
 package io.quorumwatch.cli.inspect;
 
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.PageFormat;
@@ -12,6 +14,11 @@ public interface ProfileExplainer {
 
     /** The names of the profiles. */
     Set<String> profiles();
+
+    /** Returns an explainer that also knows these custom profiles. */
+    default ProfileExplainer with(List<UserProfile.File> files) throws InvalidConfigException {
+        return this;
+    }
 
     /** The roles of a profile's members, the default one first. Only called with a name of {@link #profiles()}. */
     List<String> roles(String profile);

@@ -8,6 +8,8 @@ import io.quorumwatch.desk.blindspot.BlindSpots;
 import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.quorumwatch.desk.incident.IncidentBoard;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -40,7 +42,7 @@ final class IncidentRoutes implements Routes {
         IncidentBoard.Picture picture = board.picture();
         List<Object> incidents = new ArrayList<>();
         Stream.concat(picture.open().stream(), picture.recent().stream())
-                .forEach(incident -> incidents.add(JsonForm.of(incident)));
+                .forEach(incident -> incidents.add(withSummaries(incident)));
         return Answer.json(200, Map.of("incidents", incidents), Answer.pretty(request));
     }
 
@@ -48,7 +50,28 @@ final class IncidentRoutes implements Routes {
         Incident incident = board.picture().find(request.pathParam("id"));
         return incident == null
                 ? Answer.refusal(404, "incident not found", "GET /api/v1/incidents lists open and recent incidents")
-                : Answer.json(200, JsonForm.of(incident), Answer.pretty(request));
+                : Answer.json(200, withSummaries(incident), Answer.pretty(request));
+    }
+
+    /** Adds each condition's summary, which depends on the cluster's profile and thresholds. */
+    private Map<String, Object> withSummaries(Incident incident) {
+        ClusterSnapshot cluster = snapshots.all().get(incident.watched());
+        Map<String, Object> json = new TreeMap<>(JsonForm.of(incident));
+        if (cluster != null) {
+            JsonArray findings = new JsonObject(json).getJsonArray("findings");
+            List<Object> described = new ArrayList<>();
+            for (int i = 0; i < findings.size(); i++) {
+                JsonObject finding = findings.getJsonObject(i).copy();
+                described.add(finding.put(
+                        "summary",
+                        cluster.state()
+                                .plan()
+                                .text()
+                                .summary(finding.getString("condition"), finding.getString("subject"))));
+            }
+            json.put("findings", described);
+        }
+        return json;
     }
 
     private Answer blindSpots(RoutingContext request) {

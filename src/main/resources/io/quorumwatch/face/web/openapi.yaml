@@ -407,6 +407,7 @@ components:
               severity: {enum: [info, warning, page, critical]}
               since: {type: string, format: date-time}
               firing: {type: boolean}
+              summary: {type: string, description: "What the condition means. HTTP API only, for clusters that are still configured."}
         causes:
           type: array
           description: Ranked causes, root cause first; never empty.

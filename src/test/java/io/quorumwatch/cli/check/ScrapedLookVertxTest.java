@@ -82,7 +82,7 @@ class ScrapedLookVertxTest {
         assertThat(looks).hasSize(3);
         assertThat(looks)
                 .extracting(look -> look.getString("member") + " " + look.getString("failure"))
-                .containsExactlyInAnyOrder("poor null", "mute timeout", "dead refused");
+                .containsExactlyInAnyOrder("poor no_signals", "mute timeout", "dead refused");
         JsonObject leads = looks.stream()
                 .filter(look -> look.getString("member").equals("poor"))
                 .flatMap(look -> look.getJsonArray("missing").stream())

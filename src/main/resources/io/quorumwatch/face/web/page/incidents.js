@@ -74,7 +74,7 @@ function finding(findings, now) {
   return html`<li class=${firing ? 'firing' : 'calm'}>
     <b>${condition}</b>${ofWhom(findings.map((each) => each.subject))}
     <small>${firing ? since(earliest, now) : 'resolved'}${HELD_BACK[heldBackBy]}</small>
-    <span class="meaning">${conditions[condition]}</span>
+    <span class="meaning">${[...new Set(findings.map((each) => each.summary ?? conditions[condition]))].join('; ')}</span>
   </li>`;
 }
 
@@ -84,9 +84,9 @@ const UNKNOWN = 'unknown';
 const called = (name, subjects) =>
   name === UNKNOWN && subjects.length ? `unknown, check ${names(subjects)} first` : `${name}${ofWhom(subjects)}`;
 
-const cause = ({ cause: name, subjects, likelihood, for: speaksFor, against, unknown, next }, now) =>
+const cause = ({ cause: name, subjects, likelihood, for: speaksFor, against, unknown, next, recovered }, now) =>
   html`<div class="cause">
-    <h3><small>Cause</small> ${called(name, subjects)} <small>${name === UNKNOWN ? nothing : likelihood.replaceAll('_', ' ')}</small></h3>
+    <h3><small>Cause</small> ${called(name, subjects)} <small>${name === UNKNOWN ? nothing : likelihood.replaceAll('_', ' ')}${recovered ? ', recovered' : nothing}</small></h3>
     ${facts('evidence', speaksFor, now)} ${facts('against', against, now)} ${facts('unknown', unknown, now)}
     ${next ? html`<p class="next"><b>Next</b> <span>${step(next)}</span></p>` : nothing}
   </div>`;
@@ -94,13 +94,8 @@ const cause = ({ cause: name, subjects, likelihood, for: speaksFor, against, unk
 const facts = (kind, list, now) =>
   list.length ? html`<dl><dt>${kind}</dt>${list.map((fact) => html`<dd>${timed(fact, now)}</dd>`)}</dl>` : nothing;
 
-/** A word of a shell, as the agent writes it: quoted, with a command in it, or plain. */
-const WORD = String.raw`(?:'[^']*'|\$\([^)]*\)|\\.|,(?=\S)|[^\s'\\;,()])+`;
-
-/** The commands in a next step. Around them stand words for people, which no shell understands. */
-const COMMAND = new RegExp(
-  String.raw`(?<=^|: |; |\(|then )((?:chronyc|curl(?= -)|etcdctl|grep|iostat|journalctl|openssl|ping(?= -)|ps|quorumwatch|systemctl)(?: ${WORD})+?)(?=$|[;,)]| \(| if )`,
-);
+/** Runbooks put commands in backticks. */
+const COMMAND = /`([^`]+)`/;
 
 /** A next step, each of whose commands can be copied by itself. */
 const step = (next) =>
