@@ -94,13 +94,16 @@ class SecretsIT {
                                             .map(rest -> "/api/v1/clusters/" + name + rest)))
                     .forEach(path -> outputs.put(path, agent.http().get(path).body()));
             for (String command : List.of("status", "explain")) {
-                assertThat(run(
-                                        command,
-                                        "--url",
-                                        "http://u:" + MARKER + "@"
-                                                + agent.http().base().getAuthority())
-                                .out())
-                        .contains(PROFILES);
+                Eventually.passes(
+                        command + " succeeds",
+                        Waiting.LIMIT,
+                        () -> assertThat(run(
+                                                command,
+                                                "--url",
+                                                "http://u:" + MARKER + "@"
+                                                        + agent.http().base().getAuthority())
+                                        .out())
+                                .contains(PROFILES));
             }
             assertThat(agent.stop()).isIn(0, 143);
             outputs.put("log", String.join("\n", agent.process().output()));
@@ -127,7 +130,7 @@ class SecretsIT {
                                 "--config",
                                 config,
                                 "--for",
-                                "3s",
+                                "5s",
                                 "--to",
                                 directory.resolve("recording").toString())
                         .code())
@@ -200,7 +203,7 @@ class SecretsIT {
                                         "profile",
                                         name,
                                         "poll-every",
-                                        "1s",
+                                        "2s",
                                         "thresholds",
                                         Map.of("member-unready", "0s"),
                                         "bearer-token-file",

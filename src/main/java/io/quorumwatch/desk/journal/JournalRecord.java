@@ -109,7 +109,7 @@ final class JournalRecord {
         try {
             return Instant.parse(text(json, "at"));
         } catch (DateTimeException notATime) {
-            throw new IllegalArgumentException("\"at\" is no time", notATime);
+            throw new IllegalArgumentException("\"at\" is not a timestamp", notATime);
         }
     }
 
@@ -126,7 +126,7 @@ final class JournalRecord {
         if (json.get(name) instanceof String text) {
             return text;
         }
-        throw new IllegalArgumentException("\"" + name + "\" is no text");
+        throw new IllegalArgumentException("\"" + name + "\" is not a string");
     }
 
     private static Set<String> texts(Map<String, Object> json, String name) {
@@ -139,7 +139,7 @@ final class JournalRecord {
         if (json.get(name) instanceof List<?> items) {
             return items;
         }
-        throw new IllegalArgumentException("\"" + name + "\" is no list");
+        throw new IllegalArgumentException("\"" + name + "\" is not a list");
     }
 
     private static Map<String, Object> object(@Nullable Object item) {
