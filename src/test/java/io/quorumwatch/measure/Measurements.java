@@ -14,6 +14,7 @@ final class Measurements {
 
     private static final List<Measure> ALL = List.of(
             new DetectionMeasure(),
+            new EtcdFaultsMeasure(),
             new HealthyMeasure(),
             new PrometheusMeasure(),
             new FleetMeasure(),
