@@ -28,8 +28,7 @@ public final class RaftRules implements Rules {
                 new LossPart(),
                 new StandstillPart(plan, commits),
                 new ServingRules(),
-                new RevisionRules(),
-                new DurabilityPart(plan, commits));
+                new RevisionRules());
     }
 
     /** One kind of question about the log. Same contract as {@link Rules}, for readings of committee members only. */

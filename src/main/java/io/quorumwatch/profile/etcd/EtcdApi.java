@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** The requests that the agent sends to etcd's HTTP API. None of them changes keys, members or alarms. */
 final class EtcdApi implements ProbePlan.Login {
 
-    /** Needs neither the gateway nor Raft, so it tests the new connection and nothing else. */
-    private static final Request VERSION = new Request("version", "version", null);
+    /** Gets a 404 without touching Raft or the database, so it tests only the connection. In 3.6, even /version waits for the database. */
+    private static final Request CONNECT = new Request("connect", "v3/", null);
 
     static final Request MEMBERS = new Request("members", "v3/cluster/member/list", "{}");
     static final Request HEALTH = new Request("health", "health", null);
@@ -24,7 +24,7 @@ final class EtcdApi implements ProbePlan.Login {
     static final Request ALARMS = new Request("alarms", "v3/maintenance/alarm", "{\"action\":\"GET\"}");
 
     /** Requests that block without a quorum come after the member list. */
-    static final ProbePlan PLAN = new ProbePlan(List.of(VERSION, MEMBERS, HEALTH, STATUS, ALARMS), new EtcdApi());
+    static final ProbePlan PLAN = new ProbePlan(List.of(CONNECT, MEMBERS, HEALTH, STATUS, ALARMS), new EtcdApi());
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern TOKEN_ERROR =

@@ -46,7 +46,7 @@ record ProbeReport(
         List<Peer> members = members(list);
         Boolean learner = learner(status, listResponse);
         return new ProbeReport(
-                healthy(healthResponse, health),
+                healthy(probe, health),
                 id((status.isObject() ? status : list)
                         .path("header")
                         .path("cluster_id")
@@ -63,8 +63,11 @@ record ProbeReport(
         return response != null && response.status() == 200 && json.has("header") ? json : MissingNode.getInstance();
     }
 
-    private static @Nullable Boolean healthy(@Nullable Response response, JsonNode health) {
-        if (response != null && response.failure() == ScrapeFailure.TIMEOUT) {
+    /** With a blocked database, /health can pass while the requests after it hang. */
+    private static @Nullable Boolean healthy(ProbeResult probe, JsonNode health) {
+        if (probe.responses().containsKey(EtcdApi.HEALTH.name())
+                && probe.responses().values().stream()
+                        .anyMatch(response -> response.failure() == ScrapeFailure.TIMEOUT)) {
             return false;
         }
         return health.has("health") ? health.path("health").asBoolean() : null;

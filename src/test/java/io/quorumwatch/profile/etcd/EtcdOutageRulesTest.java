@@ -109,6 +109,19 @@ class EtcdOutageRulesTest {
     }
 
     @Test
+    void aStatusRequestThatHangsOutweighsAPassingHealthCheck() {
+        etcd.probes(member -> new ProbeResult(
+                new Connection(Looks.START, null, null, null),
+                Map.of(
+                        "health",
+                        new Response(200, "{\"health\":\"true\"}", null),
+                        "status",
+                        new Response(0, "", ScrapeFailure.TIMEOUT))));
+        etcd.run(15, IDLE);
+        assertThat(etcd.firing()).containsExactly("no-serving-member");
+    }
+
+    @Test
     void aCertificateWarnsThenPagesAndResolvesOnRenewal() {
         certificateExpiresIn(Duration.ofDays(13));
         assertThat(etcd.firing("certificate-expiring").severity()).isEqualTo(Severity.WARNING);

@@ -56,7 +56,7 @@ class ProbeVertxTest {
         assertThat(readings.get(0).status().members()).hasSize(1);
         assertThat(requests)
                 .containsExactly(
-                        "GET /a/version",
+                        "GET /a/v3/",
                         "POST /a/v3/cluster/member/list",
                         "GET /a/health",
                         "POST /a/v3/maintenance/status",

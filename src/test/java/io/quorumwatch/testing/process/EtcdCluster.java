@@ -1,6 +1,7 @@
 package io.quorumwatch.testing.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.Waiting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -21,12 +23,17 @@ import java.util.stream.Collectors;
  */
 public final class EtcdCluster implements AutoCloseable {
 
+    /** Low enough for a test to exhaust a member's client listener. */
+    public static final int MAX_OPEN_FILES = 400;
+
+    private final Function<Member, List<String>> flags;
     private final Path program;
     private final WorkDirectory files;
     private final List<Member> members;
     private final List<Optional<ChildProcess>> processes = new ArrayList<>();
 
-    private EtcdCluster(Path program, WorkDirectory files, List<Member> members) {
+    private EtcdCluster(Path program, WorkDirectory files, List<Member> members, Function<Member, List<String>> flags) {
+        this.flags = flags;
         this.program = program;
         this.files = files;
         this.members = members;
@@ -47,8 +54,15 @@ public final class EtcdCluster implements AutoCloseable {
 
     /** Starts a cluster of so many members, and returns when it has a leader that all of them know. */
     public static EtcdCluster start(int size) {
-        Path program = Programs.require("etcd");
-        EtcdCluster cluster = new EtcdCluster(program, WorkDirectory.create("etcd"), placed(size));
+        return start(size, member -> List.of());
+    }
+
+    /** The same with flags that add to or override the defaults. */
+    public static EtcdCluster start(int size, Function<Member, List<String>> flags) {
+        // -Dquorumwatch.etcd=FILE runs the tests against another version.
+        String other = System.getProperty("quorumwatch.etcd");
+        Path program = other == null ? Programs.require("etcd") : Path.of(other);
+        EtcdCluster cluster = new EtcdCluster(program, WorkDirectory.create("etcd"), placed(size), flags);
         try {
             for (int index = 0; index < size; index++) {
                 cluster.processes.add(Optional.of(cluster.launch(index)));
@@ -89,8 +103,53 @@ public final class EtcdCluster implements AutoCloseable {
     }
 
     /** Starts a killed member again over its data. */
-    public void restart(int index) {
-        processes.set(index, Optional.of(launch(index)));
+    public void restart(int index, String... extraFlags) {
+        processes.set(index, Optional.of(launch(index, extraFlags)));
+    }
+
+    /** Stops the member with SIGTERM, which lets a leader transfer its leadership. */
+    public void stop(int index) {
+        int unused = process(index).stop(Waiting.LIMIT);
+        processes.set(index, Optional.empty());
+    }
+
+    public boolean isRunning(int index) {
+        return processes.get(index).isPresent();
+    }
+
+    /** The member's id in the decimal form of the HTTP API. */
+    public String id(int index) {
+        return status(member(index)).at("/header/member_id").asText();
+    }
+
+    public Path dataDirectory(int index) {
+        return files.path().resolve(member(index).name());
+    }
+
+    /** Runs a shell command with etcdctl pointed at the member and returns its output; fails unless it exits with 0. */
+    @CanIgnoreReturnValue
+    public List<String> shell(int index, String command) {
+        Map<String, String> environment = Map.of(
+                "PATH",
+                Programs.require("etcdctl").getParent() + ":" + System.getenv("PATH"),
+                "ETCDCTL_ENDPOINTS",
+                member(index).clients().toString());
+        try (ChildProcess shell =
+                ChildProcess.start(command, files.path(), environment, List.of("sh", "-c", command))) {
+            return shell.awaitSuccess(Waiting.LIMIT);
+        }
+    }
+
+    /** Posts to the member's API until it succeeds: etcd rejects membership changes for five seconds after a peer connects. */
+    @CanIgnoreReturnValue
+    public JsonNode call(int index, String path, String json) {
+        return Eventually.found(path + " " + json, Waiting.LIMIT, () -> {
+            HttpProbe.Answer answer = member(index).http().post(path, json);
+            if (answer.status() != 200) {
+                throw new AssertionError(answer.body());
+            }
+            return answer.json();
+        });
     }
 
     /** A killed member will not find its directory again. */
@@ -170,10 +229,13 @@ public final class EtcdCluster implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + port);
     }
 
-    private ChildProcess launch(int index) {
+    private ChildProcess launch(int index, String... extraFlags) {
         Member member = members.get(index);
         String all = members.stream().map(m -> m.name() + "=" + m.peers()).collect(Collectors.joining(","));
-        List<String> command = List.of(
+        List<String> command = new ArrayList<>(List.of(
+                "sh",
+                "-c",
+                "ulimit -n " + MAX_OPEN_FILES + " && exec \"$0\" \"$@\"",
                 program.toString(),
                 "--name=" + member.name(),
                 "--data-dir=" + files.path().resolve(member.name()),
@@ -183,7 +245,9 @@ public final class EtcdCluster implements AutoCloseable {
                 "--initial-advertise-peer-urls=" + member.peers(),
                 "--initial-cluster=" + all,
                 "--initial-cluster-token=quorumwatch-test",
-                "--logger=zap");
+                "--logger=zap"));
+        command.addAll(flags.apply(member));
+        command.addAll(List.of(extraFlags));
         return ChildProcess.start(member.name(), files.path(), unsupportedHere(), command);
     }
 

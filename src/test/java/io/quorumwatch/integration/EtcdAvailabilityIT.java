@@ -1,0 +1,49 @@
+package io.quorumwatch.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.etcd.RandomFaultRun;
+import io.quorumwatch.testing.etcd.WatchedEtcd;
+import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.BusSubscriber;
+import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.EtcdWriter;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Health and restart advice against a client that writes to real etcd. {@code scripts/benchmark etcd-faults} runs the long version. */
+class EtcdAvailabilityIT {
+
+    @Test
+    void healthAgreesWithAClientUnderRandomFaults() {
+        RandomFaultRun.Result result =
+                RandomFaultRun.run(Long.getLong("quorumwatch.seed", 1), 3, Duration.ofSeconds(2), Waiting.LIMIT);
+        assertThat(result.agreement().samples()).isPositive();
+        assertThat(result.agreement().disagreements()).isEmpty();
+        assertThat(result.unsafeRestarts()).isEmpty();
+    }
+
+    @Test
+    void aRollingRestartThatFollowsTheAdvicePagesNobody() {
+        try (EtcdCluster etcd = EtcdCluster.start(3);
+                EtcdWriter writer = EtcdWriter.start(etcd, 10);
+                AgentProcess agent = AgentProcess.run(etcd.configuration("kv"));
+                BusSubscriber verdicts = BusSubscriber.of(agent.http(), "quorumwatch.verdict.kv")) {
+            WatchedEtcd watched = new WatchedEtcd(etcd, agent);
+            for (int member = 0; member < 3; member++) {
+                watched.awaitApproval(member);
+                etcd.stop(member);
+                assertThat(watched.approvesRestart((member + 1) % 3)).isFalse();
+                watched.awaitServing();
+                etcd.restart(member);
+            }
+            watched.awaitApproval(0);
+            assertThat(writer.written()).isPositive();
+            assertThat(verdicts.bodies())
+                    .isNotEmpty()
+                    .noneMatch(verdict -> verdict.path("state").asText().equals("firing")
+                            && verdict.path("severity").asText().matches("page|critical"));
+        }
+    }
+}
