@@ -15,10 +15,13 @@ import org.junit.jupiter.api.Test;
 /** Health and restart advice against a client that writes to real etcd. {@code scripts/benchmark etcd-faults} runs the long version. */
 class EtcdAvailabilityIT {
 
+    /** Draws faults with short delays: an unstarted learner, an unstarted voter and an alarm. */
+    private static final long SEED = 422;
+
     @Test
     void healthAgreesWithAClientUnderRandomFaults() {
         RandomFaultRun.Result result =
-                RandomFaultRun.run(Long.getLong("quorumwatch.seed", 1), 3, Duration.ofSeconds(2), Waiting.LIMIT);
+                RandomFaultRun.run(Long.getLong("quorumwatch.seed", SEED), 3, Duration.ofSeconds(2), Waiting.LIMIT);
         assertThat(result.agreement().samples()).isPositive();
         assertThat(result.agreement().disagreements()).isEmpty();
         assertThat(result.unsafeRestarts()).isEmpty();

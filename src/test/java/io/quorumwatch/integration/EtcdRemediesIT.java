@@ -24,7 +24,7 @@ class EtcdRemediesIT {
     private static final Pattern COMMAND = Pattern.compile("`(etcdctl[^`]*)`");
     private static final String SHORT_DELAYS = """
                 probe-every: 1s
-                thresholds: {database-full: {clear-after: 1s}, corruption-alarm: {clear-after: 1s}, quorum-margin: 1s}
+                thresholds: {database-full: {clear-after: 1s}, corruption-alarm: {clear-after: 1s}, quorum-margin: 1s, quorum-lost: 3s}
             """;
 
     @Test
@@ -86,6 +86,38 @@ class EtcdRemediesIT {
                 awaitValue(etcd, "original-value");
                 watched.awaitServing();
             }
+        }
+    }
+
+    @Test
+    void removingAnUnstartedVoterMakesRestartsSafeAgain() throws IOException {
+        try (EtcdCluster etcd = EtcdCluster.start(3);
+                AgentProcess agent = AgentProcess.run(etcd.configuration("kv") + SHORT_DELAYS)) {
+            WatchedEtcd watched = new WatchedEtcd(etcd, agent);
+            Closeable unused = EtcdFault.UNSTARTED_VOTER.inject(etcd, 0, 1);
+            List<String> commands = suggested(agent, "voter-not-started", "member remove");
+            assertThat(watched.approvesRestart(1)).isFalse();
+            commands.forEach(command -> run(etcd, command));
+            watched.awaitApproval(1);
+            etcd.stop(1);
+            watched.awaitServing();
+        }
+    }
+
+    @Test
+    void forcingANewClusterRecoversASingleMemberFromAnUnstartedVoter() throws IOException {
+        try (EtcdCluster etcd = EtcdCluster.start(1);
+                AgentProcess agent = AgentProcess.run(etcd.configuration("kv") + SHORT_DELAYS)) {
+            WatchedEtcd watched = new WatchedEtcd(etcd, agent);
+            etcd.shell(0, "etcdctl put key kept");
+            Closeable unused = EtcdFault.UNSTARTED_VOTER.inject(etcd, 0, 0);
+            watched.awaitHealth(503, "quorum-lost");
+            assertThat(suggested(agent, "voter-not-started", "start etcd-1 once with --force-new-cluster"))
+                    .isEmpty();
+            etcd.kill(0);
+            etcd.restart(0, "--force-new-cluster");
+            watched.awaitServing();
+            assertThat(etcd.shell(0, "etcdctl get key")).contains("kept");
         }
     }
 

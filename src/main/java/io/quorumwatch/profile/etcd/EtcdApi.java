@@ -3,6 +3,8 @@ package io.quorumwatch.profile.etcd;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ProbePlan.Request;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
@@ -26,7 +28,7 @@ final class EtcdApi implements ProbePlan.Login {
     /** Requests that block without a quorum come after the member list. */
     static final ProbePlan PLAN = new ProbePlan(List.of(CONNECT, MEMBERS, HEALTH, STATUS, ALARMS), new EtcdApi());
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectReader JSON = new ObjectMapper().readerFor(JsonNode.class);
     private static final Pattern TOKEN_ERROR =
             Pattern.compile("invalid auth token|user name is empty|revision of auth store is old");
 
@@ -48,7 +50,8 @@ final class EtcdApi implements ProbePlan.Login {
 
     @Override
     public Request request(String user, String password) {
-        String body = JSON.createObjectNode()
+        String body = JsonNodeFactory.instance
+                .objectNode()
                 .put("name", user)
                 .put("password", password)
                 .toString();

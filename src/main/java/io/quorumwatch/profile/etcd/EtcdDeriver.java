@@ -26,6 +26,9 @@ public final class EtcdDeriver implements Deriver {
             KnownMembers.SEND_FAILURES,
             EtcdMember.VERSION);
 
+    /** Initialized when the profile is loaded, so that Jackson is not first loaded on an event loop. */
+    private static final ProbePlan PROBES = EtcdApi.PLAN;
+
     /** etcd limits each client listener to the file descriptor limit minus this reserve. */
     private static final int RESERVED_DESCRIPTORS = 150;
 
@@ -41,7 +44,7 @@ public final class EtcdDeriver implements Deriver {
 
     @Override
     public ProbePlan probes() {
-        return EtcdApi.PLAN;
+        return PROBES;
     }
 
     @Override

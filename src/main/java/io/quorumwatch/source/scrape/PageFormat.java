@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** What the pages of a kind of system are written in. */
 public enum PageFormat implements Word {
     /** Prometheus text or OpenMetrics. */
-    EXPOSITION("metrics page") {
+    EXPOSITION("metrics response") {
         @Override
         public Supplier<PageParser> parsers(Set<String> wanted, ExpositionLimits limits) {
             ExpositionParser first = new ExpositionParser(wanted, limits);
@@ -36,7 +36,7 @@ public enum PageFormat implements Word {
         }
     },
     /** Answers by JSON-RPC: the wanted families are the fields of results. */
-    ANSWERS("JSON-RPC answer") {
+    ANSWERS("JSON-RPC response") {
         @Override
         public Supplier<PageParser> parsers(Set<String> wanted, ExpositionLimits limits) {
             return () -> new AnswerParser(wanted);

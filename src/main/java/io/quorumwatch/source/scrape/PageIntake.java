@@ -142,7 +142,7 @@ final class PageIntake implements AutoCloseable {
 
     private Gunzip unpacking() {
         if (gunzip == null) {
-            throw new IllegalStateException("the answer is not compressed");
+            throw new IllegalStateException("the response is not compressed");
         }
         return gunzip;
     }

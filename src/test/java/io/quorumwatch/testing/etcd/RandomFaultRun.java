@@ -15,12 +15,16 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Injects seeded random faults into real etcd and compares an agent on default settings with a client that writes over new connections.
+ * Injects seeded random faults into real etcd and compares an agent with a client that writes over new connections.
  * Right after each fault and each repair it asks to restart a member, and does so if the agent approves.
  */
 public final class RandomFaultRun {
 
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(400);
+
+    /** These conditions block restarts for minutes after a few faults. Even seeds disable them, so that more approvals are tested. */
+    private static final String WITHOUT_HISTORY =
+            "    thresholds: {crash-loop: off, leader-churn: off, bond-flapping: off}\n";
 
     /** The outcome of a run. Unsafe restarts are approved ones after which writes did not resume while the member was down. */
     public record Result(Agreement agreement, int approved, int refused, List<String> unsafeRestarts) {}
@@ -49,7 +53,7 @@ public final class RandomFaultRun {
     /** Runs the faults in shuffled rounds of all kinds. Each lasts for {@code hold}, and longer until the agent has caught up. */
     public static Result run(long seed, int faults, Duration hold, Duration allowedDelay) {
         try (EtcdCluster etcd = EtcdCluster.start(3);
-                AgentProcess agent = AgentProcess.run(etcd.configuration("kv"))) {
+                AgentProcess agent = startAgent(etcd.configuration("kv") + (seed % 2 == 0 ? WITHOUT_HISTORY : ""))) {
             WatchedEtcd watched = new WatchedEtcd(etcd, agent);
             watched.awaitServing();
             RandomFaultRun run = new RandomFaultRun(watched, seed, allowedDelay);
@@ -66,6 +70,11 @@ public final class RandomFaultRun {
         }
     }
 
+    /** Parallel runs start their agents one at a time, so that they do not starve each other on a small machine. */
+    private static synchronized AgentProcess startAgent(String configuration) {
+        return AgentProcess.run(configuration);
+    }
+
     private void play(String name, EtcdFault fault, Duration hold) throws IOException {
         int leader = etcd.indexOf(etcd.awaitLeader(Waiting.LIMIT));
         int follower = (leader + 1 + random.nextInt(2)) % 3;
@@ -80,6 +89,12 @@ public final class RandomFaultRun {
         observe(hold.dividedBy(4), true);
         for (int member = 0; member < 3; member++) {
             etcd.call(member, "/v3/kv/range", "{\"key\":\"aw==\"}");
+        }
+        // A refusal must not merely be left over from the previous fault.
+        Duration settled = elapsed().plus(hold);
+        while (isBefore(settled)
+                && !watched.health().json().path("status").asText().equals("ready")) {
+            sample();
         }
     }
 
