@@ -127,8 +127,18 @@ class UserProfileVertxTest {
 
         Waiting.await(second.reload(config(PROFILE.replace("not_ready", "affected"))));
         awaitResponse(second, "/health/q", 200, "queue-full");
-        Waiting.await(second.reload(config(PROFILE.replace("queue_depth", "other_depth"))));
+        String healthy = PROFILE.replace("queue_depth", "other_depth");
+        Waiting.await(second.reload(config(healthy)));
         awaitResponse(second, "/api/v1/incidents/" + id, 200, "\"resolved\"");
+
+        Waiting.await(second.reload(config(healthy + "  extra: {value: depth, above: 0, availability: not_ready}")));
+        awaitResponse(second, "/health/q", 503, "extra");
+        Waiting.await(second.reload(config(healthy)));
+        awaitResponse(second, "/health/q/member", 200, "\"ready\"");
+        Eventually.passes(
+                "removing a rule resolves its incident",
+                Waiting.LIMIT,
+                () -> assertThat(second.openIncidents()).isEmpty());
         Waiting.await(second.shutDown());
     }
 }

@@ -5,10 +5,8 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -36,9 +34,8 @@ final class MistakenAddresses {
         boolean someAreTogether =
                 telling.stream().filter(member -> knowsAny(member, here)).count() >= 2;
         List<BlindSpot> spots = new ArrayList<>();
-        Map<String, String> owners = new HashMap<>();
         for (MemberCase member : telling) {
-            String owner = owners.putIfAbsent(identity(member), member.name());
+            String owner = file.state().membership().duplicates().get(member.name());
             boolean stranger = !peers(member).isEmpty()
                     && !knowsAny(member, here)
                     && !named.contains(member.name())
