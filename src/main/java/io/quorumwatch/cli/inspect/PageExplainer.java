@@ -1,8 +1,7 @@
 package io.quorumwatch.cli.inspect;
 
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.SignalNeeds;
+import io.quorumwatch.catalogue.Explanation;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.Profiles;
@@ -82,14 +81,22 @@ public final class PageExplainer implements ProfileExplainer {
         List<MissingSignal> missing = report.missing().stream()
                 .map(signal -> new MissingSignal(signal.word(), families(known, role, signal), blinded(known, signal)))
                 .toList();
-        return new Explanation(found, missing, report.complaint());
+        List<FoundSignal> allFound = new ArrayList<>(found);
+        List<MissingSignal> allMissing = new ArrayList<>(missing);
+        for (ProfileReport.Named each : report.named()) {
+            if (each.kind() == null) {
+                allMissing.add(new MissingSignal(
+                        each.name(), each.families(), known.catalogue().needing(each.name())));
+            } else {
+                Double value = Double.isNaN(each.value()) ? null : (Double) each.value();
+                allFound.add(new FoundSignal(each.name(), value, each.kind().word(), each.families()));
+            }
+        }
+        return new Explanation(allFound, allMissing, report.complaint());
     }
 
     private static List<String> blinded(Profile profile, Signal signal) {
-        return SignalNeeds.blindedWithout(signal).stream()
-                .filter(condition -> condition.isOn(profile.thresholds().get(condition.key())))
-                .map(Condition::key)
-                .toList();
+        return profile.catalogue().needing(signal.word());
     }
 
     private static List<String> families(Profile profile, String role, Signal signal) {
