@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.profile.definition.ProfileFile;
 import io.quorumwatch.profile.reading.ProfileReport.Finding;
 import io.quorumwatch.profile.reading.ProfileReport.Kind;
 import io.quorumwatch.source.exposition.Page;
@@ -104,5 +105,18 @@ class ProfileReportTest {
                 .filter(finding -> finding.signal() == signal)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void reportsProfileDefinedSignalsAsFoundOrMissing() {
+        Profile profile =
+                ProfileFile.read("p", name -> "signals: {depth: {metrics: queue_depth}, age: {metrics: queue_age}}");
+        ProfileReport report =
+                ProfileReport.of(profile, "member", null, null, Pages.of("queue_depth 3"), Signals.NONE, null);
+
+        assertThat(report.named())
+                .containsExactly(
+                        new ProfileReport.Named("depth", 3, ProfileReport.Kind.OWN, List.of("queue_depth")),
+                        new ProfileReport.Named("age", Double.NaN, null, List.of("queue_age")));
     }
 }
