@@ -15,6 +15,7 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.face.metrics.DetailCollector;
 import io.quorumwatch.face.metrics.MetricsHandler;
 import io.quorumwatch.face.web.LogIntake;
 import io.quorumwatch.face.web.Routes;
@@ -112,6 +113,8 @@ public final class Agent extends VerticleBase {
         judges = new Judges(clock);
         desks = new Desks(config, plans, registry, judges.self(), clock);
         pulse = new AgentPulse(clock, this::logs, desks.health(), desks.metrics());
+        sources = new Sources(profiles, config.agent().journalDirectory(), () -> vertx.eventBus(), pulse, clock);
+        desks.metrics().include(new DetailCollector(sources.details()));
         face = new WebFace(
                 new WebSettings(host, config.http().port(), web, WebLimits.DEFAULT),
                 new WebSources(
@@ -120,9 +123,9 @@ public final class Agent extends VerticleBase {
                         desks.board(),
                         new MetricsHandler(desks.metrics()),
                         this::pushed,
-                        routes),
+                        routes,
+                        sources.details()),
                 clock);
-        sources = new Sources(profiles, config.agent().journalDirectory(), () -> vertx.eventBus(), pulse, clock);
         inForce = new ConfigInForce(config, plans, desks, judges, sources, pulse);
         discovery = new MemberDiscovery(
                 cluster -> MemberTerms.of(profiles.profile(cluster).terms()),
@@ -174,7 +177,6 @@ public final class Agent extends VerticleBase {
         return desks.snapshot().report();
     }
 
-    /** The face is made before the sources, and asks only when it is asked itself. */
     private LogIntake.@Nullable Log pushed(String cluster, String member) {
         PushDoor door = sources.door(cluster, member);
         return door == null ? null : new PushedLog(door);

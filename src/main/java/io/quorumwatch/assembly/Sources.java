@@ -1,6 +1,7 @@
 package io.quorumwatch.assembly;
 
 import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
@@ -11,6 +12,7 @@ import io.quorumwatch.source.logs.LogTally;
 import io.quorumwatch.source.logs.PushDoor;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.MemberScraper;
+import io.quorumwatch.source.scrape.ReaderContext;
 import io.quorumwatch.source.scrape.ScrapeObserver;
 import io.quorumwatch.source.scrape.ScrapeSettings;
 import io.quorumwatch.time.AgentClock;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sources {
 
     private final Profiles profiles;
+    private final ReaderContext readerContext;
     private final LogFollowers followers;
     private final MemberScraper scraper;
 
@@ -47,6 +50,7 @@ public final class Sources {
     public Sources(
             Profiles profiles, @Nullable Path journal, Supplier<EventBus> bus, ScrapeObserver looks, AgentClock clock) {
         this.profiles = profiles;
+        readerContext = new ReaderContext(journal, new DetailBoard());
         followers = new LogFollowers(
                 cluster -> profiles.logReaderFor(cluster, anothersInstance(cluster)),
                 event -> bus.get().publish(Addresses.event(event.watched()), event),
@@ -70,7 +74,9 @@ public final class Sources {
     }
 
     private LookReader readerFor(ClusterConfig cluster) {
+        details().remove(cluster.name());
         LookReader reader = profiles.readerFor(cluster, anothersInstance(cluster));
+        reader.attach(readerContext);
         Left before = left;
         if (before != null) {
             reader.resume(before.until(), before.standing().getOrDefault(cluster.name(), List.of()));
@@ -87,10 +93,16 @@ public final class Sources {
      */
     Future<Void> apply(List<ClusterConfig> clusters, Map<String, List<Verdict>> standing, Instant until) {
         present = clusters;
+        details().retain(clusters.stream().map(ClusterConfig::name));
         left = until.equals(Instant.MIN) ? null : new Left(until, standing);
         return Future.join(followers.apply(clusters), scraper.apply(clusters))
                 .<Void>mapEmpty()
                 .andThen(applied -> left = null);
+    }
+
+    /** The member details that profiles report beside their readings. */
+    public DetailBoard details() {
+        return readerContext.details();
     }
 
     /** What has come of the logs. */

@@ -71,12 +71,25 @@ public interface ConfigVocabulary {
             Duration pollEvery,
             Map<String, ParameterType> parameters,
             Map<String, Object> defaults,
-            PageTerms pages) {
+            PageTerms pages,
+            Map<String, Duration> maxDurations) {
+
+        /** Without upper bounds for duration parameters. */
+        public ProfileTerms(
+                Set<String> roles,
+                String defaultRole,
+                Duration pollEvery,
+                Map<String, ParameterType> parameters,
+                Map<String, Object> defaults,
+                PageTerms pages) {
+            this(roles, defaultRole, pollEvery, parameters, defaults, pages, Map.of());
+        }
 
         public ProfileTerms {
             roles = Set.copyOf(roles);
             parameters = Map.copyOf(parameters);
             defaults = Map.copyOf(defaults);
+            maxDurations = Map.copyOf(maxDurations);
         }
     }
 }

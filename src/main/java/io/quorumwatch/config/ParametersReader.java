@@ -26,7 +26,10 @@ final class ParametersReader {
         new TreeMap<>(terms.parameters()).forEach((name, type) -> {
             Setting setting = section.find(name);
             Object value = setting == null ? null : value(setting, name, type);
-            if (value != null) {
+            Duration max = terms.maxDurations().get(name);
+            if (setting != null && max != null && value instanceof Duration duration && duration.compareTo(max) > 0) {
+                setting.refuse("a duration of at most " + DurationText.format(max));
+            } else if (value != null) {
                 values.put(name, value);
             }
         });

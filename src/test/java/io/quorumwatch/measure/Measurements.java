@@ -21,6 +21,7 @@ final class Measurements {
             new DiscoveryMeasure(),
             new HangingMeasure(),
             new ParserMeasure(),
+            new BackfillMeasure(),
             new LogDelayMeasure(),
             new LogFloodMeasure());
 

@@ -105,6 +105,12 @@ class VirtualWatch {
         }
     }
 
+    /** Evaluates a reading from another reader. */
+    void accept(MemberReading reading) {
+        passTime(reading.answeredAt());
+        keep(cluster.judge(reading));
+    }
+
     /** A member writes a line; time passes until then. */
     void read(RecordedLine line) {
         passTime(line.at());

@@ -171,6 +171,7 @@ public final class WebFace extends VerticleBase {
                 router -> Routes.read(router, "/metrics", sources.metrics()),
                 new ClusterRoutes(sources.clusters(), sources.health(), clock),
                 new IncidentRoutes(sources.incidents(), sources.clusters()),
+                new DetailRoutes(sources.details(), sources.clusters()),
                 new LogRoutes(vertx, clock, sources.logs()),
                 bridge,
                 new OpenApiRoute(),

@@ -1,5 +1,6 @@
 package io.quorumwatch.face.web;
 
+import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.quorumwatch.desk.health.HealthSnapshot;
 import io.quorumwatch.desk.incident.IncidentBoard;
@@ -23,7 +24,19 @@ public record WebSources(
         IncidentBoard incidents,
         Handler<RoutingContext> metrics,
         LogIntake logs,
-        List<Routes> more) {
+        List<Routes> more,
+        DetailBoard details) {
+
+    /** Without member details. */
+    public WebSources(
+            HealthSnapshot health,
+            ClusterSnapshots clusters,
+            IncidentBoard incidents,
+            Handler<RoutingContext> metrics,
+            LogIntake logs,
+            List<Routes> more) {
+        this(health, clusters, incidents, metrics, logs, more, new DetailBoard());
+    }
 
     public WebSources {
         more = List.copyOf(more);

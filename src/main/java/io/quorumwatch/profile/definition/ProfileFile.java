@@ -100,11 +100,18 @@ public final class ProfileFile {
     private static ProfileTerms terms(Layers layers, Roles roles, ProfileNode pages) {
         Map<String, ParameterType> parameters = new HashMap<>();
         Map<String, Object> defaults = new HashMap<>();
+        Map<String, Duration> maxDurations = new HashMap<>();
         layers.merged("parameters").forEach((name, parameter) -> {
             Layers.checkName(name, parameter);
-            parameter.allowOnly("type", "default");
+            parameter.allowOnly("type", "default", "max");
             ParameterType type = parameter.get("type").oneOf(TYPES);
             parameters.put(name, type);
+            if (parameter.has("max")) {
+                if (type != ParameterType.DURATION) {
+                    throw parameter.get("max").invalid("max only on a duration parameter");
+                }
+                maxDurations.put(name, parameter.get("max").duration());
+            }
             if (parameter.has("default")) {
                 defaults.put(name, defaultValue(type, parameter.get("default")));
             }
@@ -117,7 +124,8 @@ public final class ProfileFile {
                 interval(layers.last("poll-every"), DEFAULT_INTERVAL),
                 parameters,
                 defaults,
-                endpoint);
+                endpoint,
+                maxDurations);
     }
 
     private static Object defaultValue(ParameterType type, ProfileNode value) {

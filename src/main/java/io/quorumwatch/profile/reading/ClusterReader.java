@@ -16,11 +16,13 @@ import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.Source;
 import io.quorumwatch.profile.reading.Deriver.Derivation;
 import io.quorumwatch.source.exposition.Sample;
+import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.PageFormat;
 import io.quorumwatch.source.scrape.ProbePlan;
+import io.quorumwatch.source.scrape.ReaderContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -82,6 +84,16 @@ public final class ClusterReader implements LookReader {
     }
 
     @Override
+    public void attach(ReaderContext context) {
+        deriver.attach(context);
+    }
+
+    @Override
+    public @Nullable RpcSession rpcSession() {
+        return deriver.rpcSession();
+    }
+
+    @Override
     public @Nullable Inquiry inquiry(MemberConfig member) {
         return deriver.inquiry(member);
     }
@@ -125,6 +137,7 @@ public final class ClusterReader implements LookReader {
         String member = look.member().name();
         String role = look.member().role();
         if (look.failure() != null) {
+            deriver.scrapeFailed(look);
             MemberMemory known = memories.get(member);
             if (known != null && look.failure().provesProcessGone()) {
                 known.gone();

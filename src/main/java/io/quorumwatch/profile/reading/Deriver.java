@@ -4,9 +4,11 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.ProbePlan;
+import io.quorumwatch.source.scrape.ReaderContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,17 @@ public interface Deriver {
 
     /** An agent before this one looked until then, see {@link io.quorumwatch.source.scrape.LookReader#resume}. */
     default void resume(Instant until, List<Verdict> standing) {}
+
+    /** Called once, before the first scrape, in a running agent only. */
+    default void attach(ReaderContext context) {}
+
+    /** The JSON-RPC calls to send between scrapes; null if there are none. */
+    default @Nullable RpcSession rpcSession() {
+        return null;
+    }
+
+    /** Called instead of {@link #derive} for a failed scrape. */
+    default void scrapeFailed(Look look) {}
 
     /** What to ask the member in each look, see {@link io.quorumwatch.source.scrape.LookReader#inquiry}. */
     default @Nullable Inquiry inquiry(MemberConfig member) {

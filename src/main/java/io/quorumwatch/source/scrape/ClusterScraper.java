@@ -30,7 +30,8 @@ final class ClusterScraper extends VerticleBase {
     private static final Duration STEP = Duration.ofMillis(10);
 
     private ClusterConfig cluster;
-    private final ReadingOutlet outlet;
+    private ReadingOutlet outlet;
+    private @Nullable RpcFollower follower;
     private final IntakePools pools;
     private final ScrapeSettings settings;
     private final AgentClock clock;
@@ -52,6 +53,15 @@ final class ClusterScraper extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        follower = RpcFollower.of(vertx, cluster, outlet.reader(), settings, clock);
+        if (follower == null) {
+            return startScraping();
+        }
+        outlet = outlet.filtered(follower::scraped);
+        return follower.start().compose(restored -> startScraping());
+    }
+
+    private Future<?> startScraping() {
         Connector connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
         IntakePools.Kind pages = IntakePools.Kind.of(outlet.reader());
         MemberClient.Factory clients = MemberClient.factory(connector, pools.join(pages), clock);
@@ -92,6 +102,9 @@ final class ClusterScraper extends VerticleBase {
             return;
         }
         cluster = changed;
+        if (follower != null) {
+            follower.retain(changed.members());
+        }
         outlet.reader().change(changed);
         members.removeIf(member -> {
             boolean leaves = !changed.members().contains(member.config());
@@ -109,11 +122,12 @@ final class ClusterScraper extends VerticleBase {
                     members.stream().anyMatch(watched -> watched.config().equals(member));
             if (member.metrics() != null && !known) {
                 Target target = Target.of(member.metrics(), member.access());
+                Inquiry inquiry = outlet.reader().inquiry(member);
                 members.add(new WatchedMember(
                         cluster.name(),
                         member,
                         target,
-                        outlet.reader().inquiry(member),
+                        follower == null || inquiry == null ? inquiry : follower.add(member, target, inquiry),
                         cluster.scrapeTimeout(),
                         shared,
                         clock,
@@ -132,7 +146,8 @@ final class ClusterScraper extends VerticleBase {
         stopping.deadline().cancel();
         members.forEach(WatchedMember::stop);
         pools.leave(stopping.pages());
-        return stopping.connector().close();
+        Future<Void> closed = stopping.connector().close();
+        return follower == null ? closed : Future.join(closed, follower.stop());
     }
 
     /** Only begins the looks: if it waited for them, the slowest member would delay the others' next tick. */

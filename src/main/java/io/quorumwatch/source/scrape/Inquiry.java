@@ -19,4 +19,7 @@ public interface Inquiry {
      */
     @Nullable
     String next(@Nullable Page answer);
+
+    /** Reports an HTTP error status, with the {@code Retry-After} header if there was one. */
+    default void refused(int status, @Nullable String retryAfter) {}
 }

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.rpc.RpcSession;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -29,6 +30,14 @@ public interface LookReader {
      * @param standing what was true in the cluster, see {@link io.quorumwatch.bus.Verdict}
      */
     default void resume(Instant until, List<Verdict> standing) {}
+
+    /** Called once, before the first scrape, in a running agent only. */
+    default void attach(ReaderContext context) {}
+
+    /** The JSON-RPC calls to send between scrapes; null if there are none. */
+    default @Nullable RpcSession rpcSession() {
+        return null;
+    }
 
     /** What to ask the member in each look; null when it shows a page, as nearly all do. Asked for once while the member stays. */
     default @Nullable Inquiry inquiry(MemberConfig member) {

@@ -212,6 +212,9 @@ final class MemberClient {
     private void answered(Connector.Opened opened, LookProgress asking, int request, HttpClientResponse response) {
         ScrapeFailure refusal = intakes.refusal(response.statusCode());
         if (refusal != null) {
+            if (inquiry != null) {
+                inquiry.refused(response.statusCode(), response.getHeader("Retry-After"));
+            }
             failed(asking, LookError.refused(refusal, response, mayWantTls()));
             return;
         }

@@ -41,6 +41,12 @@ public enum PageFormat implements Word {
         public Supplier<PageParser> parsers(Set<String> wanted, ExpositionLimits limits) {
             return () -> new AnswerParser(wanted);
         }
+
+        /** Providers send JSON-RPC errors with these statuses too. */
+        @Override
+        public @Nullable ScrapeFailure refusal(int status) {
+            return status == 400 || status == 413 || status == 500 ? null : super.refusal(status);
+        }
     };
 
     private final String name;

@@ -129,6 +129,64 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Cluster"}
         "404": {$ref: "#/components/responses/Refusal"}
+  /api/v1/clusters/{cluster}/messages:
+    get:
+      tags: [clusters]
+      summary: Cross-chain messages and scan progress
+      description: Open and recently closed messages, by member and then newest first. Empty for profiles without messages.
+      parameters:
+        - {$ref: "#/components/parameters/cluster"}
+        - name: status
+          in: query
+          explode: false
+          schema: {type: array, items: {$ref: "#/components/schemas/MessageStatus"}}
+        - {name: member, in: query, explode: false, schema: {type: array, items: {type: string}}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: cursor, in: query, description: The next_cursor of the previous response., schema: {type: string}}
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200":
+          description: Up to `limit` messages.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [cluster, chains, total, next_cursor, messages]
+                properties:
+                  cluster: {type: string}
+                  chains: {type: array, items: {$ref: "#/components/schemas/ChainProgress"}}
+                  total: {type: integer, description: All messages that match the filter.}
+                  next_cursor: {type: [string, "null"]}
+                  messages: {type: array, items: {$ref: "#/components/schemas/CrossChainMessage"}}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+  /api/v1/clusters/{cluster}/components:
+    get:
+      tags: [clusters]
+      summary: Components in the members' own health checks
+      parameters:
+        - {$ref: "#/components/parameters/cluster"}
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200":
+          description: Up to 64 components of each member whose last scrape succeeded. Empty for profiles without components.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [cluster, components]
+                properties:
+                  cluster: {type: string}
+                  components:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        member: {type: string}
+                        component: {type: string}
+                        status: {enum: [ready, affected, not_ready, shutting_down, shut_down, panicked, unknown]}
+                        cursors: {type: object, additionalProperties: {type: integer}}
+        "404": {$ref: "#/components/responses/Refusal"}
   /api/v1/clusters/{cluster}/rounds:
     get:
       tags: [clusters]
@@ -374,6 +432,52 @@ components:
         application/json:
           schema: {$ref: "#/components/schemas/Refusal"}
   schemas:
+    MessageStatus: {enum: [pending, valid, invalid, disputed, unwatched, replaced, orphaned]}
+    CrossChainMessage:
+      type: object
+      properties:
+        member: {type: string}
+        chain: {type: string, description: Decimal ID of the executing chain.}
+        block: {type: integer}
+        block_hash: {type: string}
+        log_index: {type: integer}
+        transaction_hash: {type: string}
+        status: {$ref: "#/components/schemas/MessageStatus"}
+        reason: {type: [string, "null"], description: The check that failed.}
+        declared: {type: [boolean, "null"], description: Whether the access list declares the message.}
+        cross_safety_violated: {type: boolean}
+        since: {type: string, format: date-time}
+        source:
+          type: [object, "null"]
+          description: The referenced log, as the sender claims it. Numbers that can exceed 53 bits are decimal strings.
+          properties:
+            chain: {type: string}
+            block: {type: string}
+            log_index: {type: integer}
+            timestamp: {type: string}
+            origin: {type: string}
+            payload_hash: {type: string}
+    ChainProgress:
+      type: object
+      description: Every block from first_block to the latest head is checked, queued or in an unchecked range.
+      properties:
+        member: {type: string}
+        chain: {type: string}
+        heads: {type: object, additionalProperties: {type: integer}, description: Block numbers by tag.}
+        first_block: {type: integer}
+        checked_blocks: {type: integer}
+        queued_blocks: {type: integer}
+        unchecked_ranges:
+          type: array
+          items:
+            type: object
+            properties:
+              from: {type: integer}
+              to: {type: integer}
+              reason: {enum: [pruned, refused, unverifiable, acknowledged]}
+        pending_messages: {type: integer}
+        scan_lag_seconds: {type: number}
+        last_error: {type: [string, "null"]}
     Status:
       description: Ordered from best to worst. Clients should treat unknown values as `not_ready`.
       enum: [ready, affected, shutting_down, shut_down, not_ready, panicked]

@@ -28,16 +28,21 @@ public final class AgentProcess implements AutoCloseable {
 
     /** Runs the agent with this configuration, and returns when it serves. */
     public static AgentProcess run(String configuration) {
+        return run(configuration, "");
+    }
+
+    /** The same with additional JVM options. */
+    public static AgentProcess run(String configuration, String javaOptions) {
         WorkDirectory files = WorkDirectory.create("agent");
         Path file = files.write("quorumwatch.yaml", configuration);
-        return start(files, List.of("run", "--config", file.toString()));
+        return start(files, javaOptions, List.of("run", "--config", file.toString()));
     }
 
     /** Runs the demonstration, and returns when it serves. */
     public static AgentProcess demo(String... options) {
         List<String> arguments = new ArrayList<>(List.of("demo", "--listen", "127.0.0.1:0"));
         arguments.addAll(List.of(options));
-        return start(WorkDirectory.create("demo"), arguments);
+        return start(WorkDirectory.create("demo"), "", arguments);
     }
 
     /** Runs a command as a user would, and returns its process, which may end by itself. */
@@ -90,8 +95,8 @@ public final class AgentProcess implements AutoCloseable {
         files.close();
     }
 
-    private static AgentProcess start(WorkDirectory files, List<String> arguments) {
-        ChildProcess process = command(files.path(), arguments);
+    private static AgentProcess start(WorkDirectory files, String javaOptions, List<String> arguments) {
+        ChildProcess process = command(files.path(), javaOptions, arguments);
         try {
             String started =
                     process.awaitLine("that it has started", Waiting.LIMIT, line -> line.contains("agent_started"));

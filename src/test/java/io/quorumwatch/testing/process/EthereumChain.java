@@ -43,6 +43,11 @@ public final class EthereumChain implements AutoCloseable {
 
     /** Starts a chain of that number, and returns when it answers. */
     public static EthereumChain start(long id) {
+        return start(id, NEVER_SAFE);
+    }
+
+    /** The same for a chain whose blocks are safe after one epoch and finalized after two. */
+    public static EthereumChain start(long id, int epochBlocks) {
         Path program = Programs.require("anvil");
         int port = FreePorts.take(1).get(0);
         HttpProbe http = new HttpProbe(URI.create("http://127.0.0.1:" + port));
@@ -56,7 +61,7 @@ public final class EthereumChain implements AutoCloseable {
                         "--port=" + port,
                         "--chain-id=" + id,
                         "--block-time=1",
-                        "--slots-in-an-epoch=" + NEVER_SAFE,
+                        "--slots-in-an-epoch=" + epochBlocks,
                         "--silent"));
         try {
             EthereumChain chain =
@@ -68,6 +73,11 @@ public final class EthereumChain implements AutoCloseable {
             process.close();
             throw e;
         }
+    }
+
+    /** Mines empty blocks at once, without advancing the clock. */
+    public void mine(int blocks) {
+        tell("anvil_mine", "[" + blocks + "]");
     }
 
     public URI address() {
