@@ -1,19 +1,50 @@
 causes:
+  cross-safety-violated:
+    summary: "The chain promoted a block with an invalid message instead of replacing it."
+    when: [cross-safety-violated]
+    explains: [message-invalid]
+    data-at-risk: true
+    remedy: >-
+      Enable the interop filter's failsafe, pause the bridge of {member} and call the chain's maintainers.
+      GET /api/v1/clusters/{watched}/messages?status=invalid lists the transactions.
+  message-undeclared:
+    summary: "The inbox contract accepted a message that the transaction did not declare."
+    when: [message-undeclared]
+    data-at-risk: true
+    remedy: >-
+      Enable the interop filter's failsafe and check the transaction's access list on a second node.
+      If the checksum is missing there too, pause the bridge of {member} and call the chain's maintainers.
+  finality-violated:
+    summary: "The node replaced a finalized block."
+    when: [finality-violated]
+    data-at-risk: true
+    remedy: >-
+      Fetch that block from a second node of the same chain.
+      If it was replaced there too, pause the bridge of {member} and call the chain's maintainers.
   message-invalid:
-    summary: A chain executed a message that was never sent.
+    summary: "A block contains an invalid message."
     when: [message-invalid]
     data-at-risk: true
-    remedy: Enable the failsafe of the interop filter so that no further messages are accepted, then check that the block is replaced.
-
+    remedy: >-
+      Enable the interop filter's failsafe so that no more messages are accepted, then confirm that the block is replaced.
+      GET /api/v1/clusters/{watched}/messages?status=invalid lists the transactions.
 remedies:
-  message-invalid.recovered: Disable the failsafe if you enabled it.
-  cross-safety-violated: &pause Enable the failsafe of the interop filter and pause the bridge of {member}, then call the chain's maintainers.
-  message-undeclared: *pause
-  finality-violated: >-
-    Fetch that block from another node of the same chain. If it also returns the new block, pause the bridge of {member} and call the
-    chain's maintainers.
+  nodes-disagree: >-
+    Compare the hash of the referenced block on the source chain's node and on an independent node before you act on the message.
+    If the hashes differ, fix the source node's sync. If they match, the message is invalid: enable the interop filter's failsafe.
   message-unverified: >-
-    Check the node of the chain that the message refers to. If none is monitored, add one, or list all chains of the set in parameters.chains.
-  chain-stalled: &inspect "{inspect}."
-  messages-unread: *inspect
-  member-unready: *inspect
+    Check that the source chain's node is in sync and still has the referenced block.
+    If that chain has no member, add one, or list the whole dependency set in parameters.chains.
+  messages-unread: >-
+    Check queued_blocks and last_error in GET /api/v1/clusters/{watched}/messages.
+    If the queue is not shrinking, fix that error or point {member} at a faster node.
+  blocks-unchecked: >-
+    Use nodes with full history; the ranges in GET /api/v1/clusters/{watched}/messages are retried automatically.
+    If you have audited them another way, set parameters.acknowledged-until to the current Unix time.
+  transactions-missing: "Enable the transaction index on {member}, or use a node that serves eth_getTransactionByHash."
+  chain-stalled: "Compare the latest block of {member} with another node. If both have stopped, check the sequencer; otherwise check this node's sync."
+  safe-head-stale: "Check that the batcher is posting to L1, and that the rollup node of {member} is deriving and cross-validating blocks."
+  finalized-head-stale: "Check that L1 is finalizing, and that the rollup node of {member} can reach its L1 endpoints."
+  rpc-rate-limited: "Raise the provider's quota for {member}, use your own node, or increase poll-every."
+  checkpoint-failing: "Find the checkpoint_write_failed or checkpoint_unreadable event in the agent's log, and check the space and permissions of agent.journal-directory."
+  member-unready: "Check that {member} is running with the eth API enabled. {inspect}."

@@ -1,50 +1,147 @@
-# The chains of one dependency set, and the messages that they execute of one another. Each member is the node of one chain and is asked by
-# JSON-RPC, at the address of its ordinary port (8545 by default); several nodes of one chain may be members.
-#
-# Not known from such a node: which blocks are safe for their own chain alone, and whether a cycle of messages within one second is legal.
-
+# The chains of an OP Stack dependency set, and the messages between them. Each member is the JSON-RPC endpoint of an execution node.
 extends: base
-terminology: {cluster: dependency set, member: node, index: block number}
-
 pages: {format: answers, path: /, patience: 3s}
 poll-every: 2s
-
-# They are chains of their own: nobody votes, and no chain stops because another one does.
+terminology: {cluster: dependency set, member: node, index: block number}
+# The chains are independent, so there are no voters.
 roles: {all: [chain], default: chain, in-group: [chain]}
-
 parameters:
-  # The numbers of all chains of the set. With them a message from any other chain is invalid at once, and one from a chain that no member is
-  # of is not checked. Without them such a message is told as one that cannot be checked.
+  # The IDs of all chains in the set. Messages from other chains are invalid; those from a listed chain without a member are not checked.
   chains: {type: numbers}
-  # So much older may a log be than the message that refers to it; the chains' own setting, which may only be shorter.
-  message-expiry: {type: duration, default: 7d}
-
+  # The maximum age of a referenced log. The protocol only allows lowering it.
+  message-expiry: {type: duration, default: 7d, max: 7d}
+  # The Unix time of the interop upgrade. Logs up to and including the activation block cannot initiate messages.
+  activation-time: {type: number}
+  # Unchecked ranges reported up to this Unix time stop alerting.
+  acknowledged-until: {type: number}
 deriver: {name: interop}
-
 group-signals:
-  in-group: [&answers {metrics: [rpc_answer], how: derived}]
-  unready: [*answers]
-  commit-index: [*answers]
-  head-age: [*answers]
-  messages-unread: [*answers]
-  messages-open: [*answers]
-  messages-invalid: [*answers]
-  messages-invalid-safe: [*answers]
-  messages-undeclared: [*answers]
-  messages-undecided: [*answers]
-  finality-broken: [*answers]
-
+  in-group: [&rpc {metrics: [rpc_answer], how: derived}]
+  unready: [*rpc]
+  commit-index: [*rpc]
+  head-age: [*rpc]
+  safe-head-age: [*rpc]
+  finalized-head-age: [*rpc]
+  blocks-unchecked: [*rpc]
+  messages-unread: [*rpc]
+  messages-open: [*rpc]
+  messages-invalid: [*rpc]
+  messages-invalid-safe: [*rpc]
+  messages-undeclared: [*rpc]
+  messages-undecided: [*rpc]
+  messages-disputed: [*rpc]
+  transactions-missing: [*rpc]
+  finality-broken: [*rpc]
+  rate-limited: [*rpc]
+  checkpoint-failing: [*rpc]
 limits:
-  # The chains stand side by side: of two nodes one that is gone is that node's matter.
+  # One unreachable node of two is that node's problem, not the agent's.
   blind-share: 0.5
-
 conditions:
-  message-invalid: on
-  cross-safety-violated: on
-  message-undeclared: on
-  message-unverified: on
-  messages-unread: on
-  finality-violated: on
-  chain-stalled: on
-  # One that answers with nothing but errors.
-  member-unready: on
+  message-undeclared:
+    availability: not_ready
+    summary: "{member} executed a message that is missing from its transaction's access list"
+    description: "The inbox contract should have reverted the transaction. Messages can bypass the sequencer's checks."
+    blind-spot: "Use a node with a transaction index: eth_getTransactionByHash does not return the executing transactions."
+  messages-unread:
+    availability: affected
+    summary: "Message scanning is behind on {member}"
+    description: "The node is unreachable, or blocks older than {messages-unread-seconds} seconds have not been scanned."
+rules:
+  member-unready:
+    value: unready
+    above: 0
+    summary: "{member} does not return its latest block"
+    description: "The node responds to JSON-RPC calls with errors, so its chain is not being checked."
+  message-invalid:
+    value: messages-invalid
+    above: 0
+    keep-firing: true
+    availability: not_ready
+    summary: "{member} executed an invalid cross-chain message"
+    description: "The message failed validation on two separate fetches. The chain must replace the block that contains it."
+  cross-safety-violated:
+    value: messages-invalid-safe
+    above: 0
+    keep-firing: true
+    availability: not_ready
+    summary: "{member} marked a block with an invalid message as safe"
+    description: "The block should have been replaced. This is a consensus failure, and bridged funds are at risk."
+  finality-violated:
+    value: finality-broken
+    above: 0
+    keep-firing: true
+    availability: not_ready
+    summary: "A finalized block was replaced on {member}"
+    description: "The node returns a different hash for a block that it had reported as finalized."
+  chain-stalled:
+    value: head-age
+    above: head-age-seconds
+    keep-firing: true
+    availability: not_ready
+    summary: "{member} has no new blocks"
+    description: "The latest block is more than {head-age-seconds} seconds old. The sequencer has stopped, or the node is not syncing."
+  message-unverified:
+    value: messages-undecided
+    above: message-undecided-seconds
+    keep-firing: true
+    availability: affected
+    summary: "A message on {member} cannot be verified"
+    description: "The referenced log has been unavailable for more than {message-undecided-seconds} seconds."
+  nodes-disagree:
+    concern: message
+    value: messages-disputed
+    above: 0
+    for: {warning: 10s, page: 10m}
+    keep-firing: true
+    summary: "Nodes disagree about a message on {member}"
+    description: "The source chain's node does not have the referenced log, but does not call that block safe. It may be on an abandoned fork."
+  blocks-unchecked:
+    concern: message
+    value: blocks-unchecked
+    above: 0
+    for: {warning: 0s, page: 15m}
+    keep-firing: true
+    summary: "Some blocks of {member} could not be checked"
+    description: "A node has pruned or refuses the data that is needed, so these blocks may contain invalid messages."
+    explains: [messages-unread]
+  transactions-missing:
+    concern: message
+    value: transactions-missing
+    above: 0
+    for: 1m
+    keep-firing: true
+    summary: "{member} does not return the transactions of its messages"
+    description: "Their access lists cannot be checked."
+  safe-head-stale:
+    concern: message
+    value: safe-head-age
+    above: 1h
+    for: 30s
+    summary: "The safe head of {member} is stale"
+    description: "It is more than {threshold} behind the latest block. Invalid blocks are not replaced until it advances."
+    blind-spot: "Use a node that supports the safe block tag. Without it, cross-safety violations are detected late or not at all."
+    explains: [finalized-head-stale]
+  finalized-head-stale:
+    concern: message
+    value: finalized-head-age
+    above: 2h
+    for: 30s
+    summary: "The finalized head of {member} is stale"
+    description: "It is more than {threshold} behind the latest block."
+    blind-spot: "Use a node that supports the finalized block tag. Without it, finality violations are not detected."
+  rpc-rate-limited:
+    concern: member
+    value: rate-limited
+    above: 0
+    for: {warning: 10s, clear-after: 1m}
+    summary: "The RPC provider of {member} is rate limiting the agent"
+    description: "Requests are suspended until the provider allows them again, which delays detection."
+    explains: [messages-unread]
+  checkpoint-failing:
+    concern: message
+    value: checkpoint-failing
+    above: 0
+    for: 10s
+    summary: "The checkpoint for {member} cannot be read or written"
+    description: "Monitoring continues, but scan progress and open messages may not survive a restart of the agent."

@@ -1,15 +1,25 @@
+symptoms:
+  progress: {conditions: [chain-unavailable], roles: [external, main]}
 causes:
   data-diverged:
-    summary: A node reports that its data differs from its chain's.
+    summary: "The node's data does not match the main node or L1."
     when: [data-diverged]
-    explains: [component-affected, member-unready, sync-behind]
+    explains: [component-affected, component-stalled, sync-behind]
     data-at-risk: true
-    remedy: >-
-      Take {member} out of service, then list its failing components with
-      `curl -s {url} | jq '.components | map_values(select(.status != "ready"))'`.
-
+    remedy: "Take {member} out of the load balancer and keep its data. Run `curl -s {url}` to find the diverging batch, and compare it with L1 and another node."
+  member-unready:
+    summary: "A component of the node is not running."
+    when: [member-unready]
+    explains: [chain-unavailable, component-stalled, sync-behind]
+    remedy: "Run `curl -s {url}` to see which component is not ready, then search the log of {member} for that component."
+  snapshot-recovery:
+    summary: "The node is recovering from a snapshot."
+    when: [member-booting]
+    explains: [chain-unavailable]
+    remedy: "Keep {member} out of the load balancer. Run `curl -s {url}` and check that storage_logs_chunks_left_to_process is falling."
 remedies:
-  component-affected: &components >-
-    List the failing components of {member} with `curl -s {url} | jq '.components | map_values(select(.status != "ready"))'`.
-  member-unready: *components
-  sync-behind: *components
+  chain-unavailable: "GET /api/v1/clusters/{watched}/components shows which components are not ready. A node that is missing there is unreachable."
+  component-affected: "Run `curl -s {url}` and read the details of the affected component."
+  sync-behind: "Check that {member} can reach the main node, and check its Postgres and disk latency."
+  component-stalled: "Search the log of {member} for the stalled component, and check what it depends on: Postgres, the disk, the L1 endpoint or the main node."
+  node-rolled-back: "Ask the chain's operator whether blocks were reverted. Check that {member} syncs again, and re-index anything that read the reverted blocks."

@@ -3,12 +3,18 @@ package io.quorumwatch.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.testing.CrossChainMessage;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.EthereumChain;
 import io.quorumwatch.testing.process.Eventually;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Messages between two real chains, true and forged ones, and blocks that are really replaced. */
 class InteropIT {
@@ -33,6 +39,96 @@ class InteropIT {
         });
     }
 
+    private static JsonNode awaitInvalid(AgentProcess agent, Long... blocks) {
+        return Eventually.found("the invalid messages are listed", Waiting.LIMIT, () -> {
+            JsonNode list = agent.http()
+                    .get("/api/v1/clusters/superchain/messages?status=invalid")
+                    .json();
+            assertThat(list.path("messages"))
+                    .extracting(message -> message.path("block").asLong())
+                    .containsExactly(blocks);
+            return list;
+        });
+    }
+
+    @Test
+    void killsLoseNeitherTheGapNorWhatTheBackfillFound(@TempDir Path state) {
+        try (EthereumChain a = EthereumChain.start(901, 2);
+                EthereumChain b = EthereumChain.start(902, 2)) {
+            String configuration =
+                    CONFIGURATION.formatted(a.address(), b.address()).replace("none", state.toString());
+            Path checkpoint = state.resolve("checkpoints/superchain.json");
+            try (AgentProcess agent = AgentProcess.run(configuration)) {
+                Eventually.passes(
+                        "both chains are in the checkpoint",
+                        Waiting.LIMIT,
+                        () -> assertThat(new ObjectMapper()
+                                        .readTree(Files.readString(checkpoint))
+                                        .findValuesAsText("start_time"))
+                                .containsExactly("-1", "-1"));
+                agent.process().kill();
+            }
+            CrossChainMessage sent = a.send("ten");
+            long valid = b.execute(sent);
+            long forged = b.execute(sent.withPayload("a thousand"));
+            b.mine(150);
+
+            // Without the source node the backfill cannot finish, so this kill is certain to interrupt it.
+            a.process().pause();
+            try (AgentProcess agent = AgentProcess.run(configuration)) {
+                Eventually.passes(
+                        "the messages are stored as pending",
+                        Waiting.LIMIT,
+                        () -> assertThat(checkpoint).content().contains("PENDING"));
+                assertThat(agent.http()
+                                .get("/health/superchain/message")
+                                .json()
+                                .path("status")
+                                .asText())
+                        .isNotEqualTo("ready");
+                agent.process().kill();
+            }
+            a.process().resume();
+
+            String incident;
+            JsonNode found;
+            try (AgentProcess agent = AgentProcess.run(configuration)) {
+                awaitMessages(agent, "not_ready", "cross-safety-violated");
+                found = awaitInvalid(agent, forged).at("/messages/0");
+                assertThat(agent.http()
+                                .get("/api/v1/clusters/superchain/messages?status=valid")
+                                .json()
+                                .at("/messages/0/block")
+                                .asLong())
+                        .isEqualTo(valid);
+                incident = Eventually.found("the violation is stored and has an incident", Waiting.LIMIT, () -> {
+                    assertThat(checkpoint).content().contains("CROSS_SAFE");
+                    String id = agent.http()
+                            .get("/api/v1/incidents")
+                            .json()
+                            .at("/incidents/0/id")
+                            .textValue();
+                    try (Stream<Path> files = Files.list(state)) {
+                        assertThat(files.filter(Files::isRegularFile))
+                                .anySatisfy(file -> assertThat(file).content().contains(id, "cross-safety-violated"));
+                    }
+                    return id;
+                });
+                agent.process().kill();
+            }
+            try (AgentProcess agent = AgentProcess.run(configuration)) {
+                assertThat(awaitInvalid(agent, forged).at("/messages/0")).isEqualTo(found);
+                awaitMessages(agent, "not_ready", "cross-safety-violated");
+                assertThat(agent.http()
+                                .get("/api/v1/incidents")
+                                .json()
+                                .at("/incidents/0/id")
+                                .asText())
+                        .isEqualTo(incident);
+            }
+        }
+    }
+
     @Test
     void aForgedMessageIsToldUntilItsBlockIsReplacedAndATrueOneWhenItsOriginIs() {
         try (EthereumChain a = EthereumChain.start(901);
@@ -47,11 +143,16 @@ class InteropIT {
                     "the forged message is told, and it alone",
                     Waiting.LIMIT,
                     () -> assertThat(agent.http().get("/api/v1/incidents").body())
-                            .contains("block " + forged + " log 0 refers to a log that says something else")
-                            .doesNotContain("block " + executed + " log 0 refers"));
+                            .contains("block " + forged + " log 0 references a log with a different payload")
+                            .doesNotContain("block " + executed + " log 0 references"));
 
             b.replaceFrom(forged);
             awaitMessages(agent, "ready", "");
+            for (String event : List.of("message_invalid", "message_replaced")) {
+                assertThat(agent.events(event))
+                        .extracting(logged -> logged.path("block").asLong())
+                        .containsExactly(forged);
+            }
 
             a.replaceFrom(sent.block());
             awaitMessages(agent, "not_ready", "message-invalid");
@@ -59,7 +160,7 @@ class InteropIT {
                     "the message without its origin is told",
                     Waiting.LIMIT,
                     () -> assertThat(agent.http().get("/api/v1/incidents").body())
-                            .contains("block " + executed + " log 0 refers to a"));
+                            .contains("block " + executed + " log 0 references a"));
         }
     }
 }

@@ -1,20 +1,24 @@
 package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.MessageStatus;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.testing.CrossChainMessage;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the agent says of messages between chains, and of the chains themselves (facts/op-interop.md 4.3 and 4.7). */
 class InteropFaultsTest {
 
-    private static final Instant START = Instant.parse("2026-12-21T03:00:00Z");
-
-    private InteropWatch watch = new InteropWatch(START);
+    private InteropWatch watch = new InteropWatch();
 
     private Incident incident() {
         assertThat(watch.judge.latest()).hasSize(1);
@@ -24,12 +28,17 @@ class InteropFaultsTest {
     @Test
     void validMessagesAreQuietFromTheFirstLookUntilTheyAreFinal() {
         for (int i = 0; i < 20; i++) {
-            CrossChainMessage sent = watch.a.send("message " + i, watch.nextBlock());
+            CrossChainMessage sent = watch.a.send("message " + i);
             watch.watchFor(InteropWatch.BLOCK);
             watch.b.execute(sent);
             watch.watchFor(Duration.ofSeconds(10));
         }
-        watch.watchFor(Duration.ofMinutes(40));
+        watch.b.finalizedDepth = 40;
+        watch.a.finalizedDepth = 40;
+        watch.watchFor(120);
+        assertThat(watch.transactions(MessageStatus.VALID)).hasSize(20);
+        assertThat(watch.readings.get(watch.readings.size() - 1).signals().get(Signal.MESSAGES_OPEN))
+                .isZero();
 
         assertThat(watch.judge.fired()).isEmpty();
     }
@@ -43,7 +52,7 @@ class InteropFaultsTest {
         assertThat(watch.judge.firing()).containsExactly("message-invalid");
         assertThat(incident().severity()).isEqualTo(Severity.WARNING);
         assertThat(watch.says("message-invalid", "b"))
-                .contains("says something else", "chain 901 block " + sent.block());
+                .contains("a different payload", "chain 901 block " + sent.block());
         watch.watchFor(Duration.ofSeconds(6));
         assertThat(incident().severity()).isEqualTo(Severity.PAGE);
     }
@@ -52,11 +61,11 @@ class InteropFaultsTest {
     void anInvalidMessageStaysSoWhileTheChainThatItRefersToIsReadOn() {
         watch.b.execute(watch.sentByA().withPayload("a thousand"));
         watch.watchFor(Duration.ofSeconds(10));
-        watch.a.refuse("block ");
+        watch.nodeA.fails = call -> call.argument().asText().startsWith("0x");
         watch.watchFor(Duration.ofSeconds(10));
 
         assertThat(watch.judge.firing()).contains("message-invalid");
-        assertThat(watch.says("message-invalid", "b")).contains("says something else");
+        assertThat(watch.says("message-invalid", "b")).contains("a different payload");
     }
 
     @Test
@@ -94,16 +103,15 @@ class InteropFaultsTest {
         watch.a.reorganise(12);
         watch.watchFor(Duration.ofSeconds(4));
         assertThat(watch.judge.firing()).containsExactly("message-invalid");
-        assertThat(watch.says("message-invalid", "b")).contains("a log that is not there");
+        assertThat(watch.says("message-invalid", "b")).contains("a log that does not exist");
     }
 
     @Test
     void whatIsOlderThanAWeekIsInvalid() {
         CrossChainMessage sent = watch.sentByA();
         watch.b.execute(sent.withTimestamp(sent.timestamp() - 604_900));
-        watch.watchFor(InteropWatch.BLOCK);
-
-        assertThat(watch.says("message-invalid", "b")).contains("too old");
+        watch.watchFor(4);
+        assertThat(watch.says("message-invalid", "b")).contains("expired");
     }
 
     @Test
@@ -118,22 +126,23 @@ class InteropFaultsTest {
 
     @Test
     void whereTheSetIsKnownAForeignMessageIsInvalidAndOneFromAnUnwatchedChainIsNotChecked() {
-        watch = new InteropWatch(START, "901, 902, 903");
+        watch = new InteropWatch("chains: [901, 902, 903]", false);
         CrossChainMessage sent = watch.sentByA();
         watch.b.execute(sent.withChain(903));
         watch.watchFor(Duration.ofMinutes(10));
         assertThat(watch.judge.fired()).isEmpty();
 
         watch.b.execute(sent.withChain(904));
-        watch.watchFor(InteropWatch.BLOCK);
+        watch.watchFor(4);
         assertThat(watch.judge.firing()).containsExactly("message-invalid");
-        assertThat(watch.says("message-invalid", "b")).contains("none of the set");
+        assertThat(watch.says("message-invalid", "b")).contains("outside the dependency set");
     }
 
     @Test
     void aMessageThatItsTransactionDoesNotDeclareIsCriticalAlthoughItIsValid() {
         CrossChainMessage sent = watch.sentByA();
-        watch.b.execute(sent, sent.withIndex(3).checksum());
+        watch.b.execute(
+                sent, Map.of(CrossChainMessage.INBOX, List.of(sent.withIndex(3).checksum())));
         watch.watchFor(Duration.ofSeconds(4));
 
         assertThat(watch.judge.firing()).containsExactly("message-undeclared");
@@ -143,7 +152,7 @@ class InteropFaultsTest {
     @Test
     void messagesOfAChainWhoseNodeIsGoneCannotBeCheckedAndThatIsSaid() {
         watch.watchFor(Duration.ofSeconds(10));
-        watch.goesAway("a");
+        watch.nodeA.down = true;
         CrossChainMessage sent = watch.sentByA();
         watch.b.execute(sent);
         watch.watchFor(Duration.ofSeconds(50));
@@ -151,7 +160,7 @@ class InteropFaultsTest {
         watch.watchFor(Duration.ofSeconds(20));
         assertThat(watch.judge.firing()).contains("message-unverified", "member-down");
 
-        watch.comesBack("a");
+        watch.nodeA.down = false;
         watch.watchFor(Duration.ofMinutes(6));
         assertThat(watch.judge.firing()).isEmpty();
     }
@@ -160,7 +169,7 @@ class InteropFaultsTest {
     void anAgentThatBeginsAnewFindsTheMessagesThatAreStillOpen() {
         CrossChainMessage sent = watch.sentByA();
         watch.b.execute(sent.withPayload("a thousand"));
-        watch.watchFor(Duration.ofMinutes(20));
+        watch.watchFor(Duration.ofMinutes(2));
         String id = incident().id();
         watch.agentRestarts();
         watch.watchFor(Duration.ofSeconds(10));
@@ -183,12 +192,13 @@ class InteropFaultsTest {
     @Test
     void whatWasExecutedWhileNobodyLookedIsFoundAfterwards() {
         watch.watchFor(Duration.ofSeconds(10));
-        watch.goesAway("b");
+        watch.nodeB.down = true;
         CrossChainMessage sent = watch.sentByA();
         watch.b.execute(sent.withPayload("a thousand"));
-        watch.watchFor(Duration.ofMinutes(90));
-        watch.comesBack("b");
-        watch.watchFor(Duration.ofSeconds(4));
+        watch.watchFor(Duration.ofMinutes(2));
+        watch.passTime(Duration.ofMinutes(90));
+        watch.nodeB.down = false;
+        watch.watchFor(10);
 
         assertThat(watch.judge.firing()).contains("cross-safety-violated");
     }
@@ -196,7 +206,7 @@ class InteropFaultsTest {
     @Test
     void aChainWithoutNewBlocksIsStalled() {
         watch.watchFor(Duration.ofSeconds(10));
-        watch.stalls("a");
+        watch.nodeA.syncedTo = watch.a.height();
         watch.watchFor(Duration.ofSeconds(56));
         assertThat(watch.judge.fired()).isEmpty();
         watch.watchFor(Duration.ofSeconds(10));
@@ -216,6 +226,44 @@ class InteropFaultsTest {
     }
 
     @Test
+    void aChecksumUnderAnotherAddressDoesNotDeclareAMessage() {
+        CrossChainMessage sent = watch.sentByA();
+        watch.b.execute(
+                sent, Map.of(CrossChainMessage.INBOX, List.of(), CrossChainMessage.SENDER, List.of(sent.checksum())));
+        watch.watchFor(4);
+        assertThat(watch.judge.firing()).containsExactly("message-undeclared");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3601, 3602})
+    void aLogInTheActivationBlockCannotInitiateAMessage(int activation) {
+        watch = new InteropWatch("activation-time: " + (InteropWatch.GENESIS.getEpochSecond() + activation), false);
+        CrossChainMessage atActivation = watch.a.send("early");
+        watch.watchFor(2);
+        String valid = watch.b.execute(watch.sentByA());
+        String invalid = watch.b.execute(atActivation);
+        watch.watchFor(6);
+        assertThat(watch.transactions(MessageStatus.VALID)).containsExactly(valid);
+        assertThat(watch.transactions(MessageStatus.INVALID)).containsExactly(invalid);
+        assertThat(watch.says("message-invalid", "b")).contains("activation block");
+    }
+
+    @Test
+    void theExpiryIsInclusiveAndAtMostSevenDays() {
+        assertThatThrownBy(() -> new InteropWatch("message-expiry: 8d", false))
+                .hasMessageContaining("message-expiry")
+                .hasMessageContaining("7d");
+        watch = new InteropWatch("message-expiry: 4s", false);
+        CrossChainMessage sent = watch.sentByA();
+        String valid = watch.b.execute(sent);
+        watch.watchFor(2);
+        String expired = watch.b.execute(sent);
+        watch.watchFor(4);
+        assertThat(watch.transactions(MessageStatus.VALID)).containsExactly(valid);
+        assertThat(watch.transactions(MessageStatus.INVALID)).containsExactly(expired);
+    }
+
+    @Test
     void aShortReorganisationIsNoNews() {
         watch.watchFor(Duration.ofSeconds(10));
         watch.a.reorganise(25);
@@ -229,7 +277,8 @@ class InteropFaultsTest {
         CrossChainMessage sent = watch.sentByA().withChain(903);
         watch.b.execute(sent);
         watch.watchFor(Duration.ofSeconds(4));
-        watch.b.execute(sent, sent.withIndex(3).checksum());
+        watch.b.execute(
+                sent, Map.of(CrossChainMessage.INBOX, List.of(sent.withIndex(3).checksum())));
         watch.watchFor(Duration.ofSeconds(4));
 
         assertThat(watch.judge.firing()).containsExactly("message-undeclared");

@@ -1,202 +1,263 @@
 package io.quorumwatch.replay;
 
+import io.quorumwatch.bus.ChainProgress;
+import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MessageReport;
+import io.quorumwatch.bus.MessageStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
+import io.quorumwatch.source.exposition.PageResult;
+import io.quorumwatch.source.rpc.Lane;
+import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
+import io.quorumwatch.source.scrape.ReaderContext;
+import io.quorumwatch.source.scrape.RpcCoordinator;
+import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.CrossChainMessage;
+import io.quorumwatch.testing.chain.FakeChain;
+import io.quorumwatch.testing.chain.FakeNode;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Instants;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Two chains that make a block every two seconds, and the agent on them in virtual time. What one reader asks and is answered is what
- * another one judges, as it would be from a recording.
- */
-final class InteropWatch {
+/** Two chains and an agent in virtual time. Only sockets and the disk are replaced; requests, parsing, scheduling and rules are the real ones. */
+final class InteropWatch implements AgentClock {
 
-    static final Duration BLOCK = Duration.ofSeconds(2);
+    static final Duration BLOCK = Duration.ofSeconds(FakeChain.BLOCK_SECONDS);
+    static final Instant GENESIS = Instant.parse("2026-12-21T03:00:00Z");
+
+    private static final Profiles PROFILES = Profiles.load();
     private static final String CONFIGURATION = """
             clusters:
               - name: superchain
                 profile: interop
-                parameters: {chains: [CHAINS]}
+                parameters: {PARAMETERS}
                 members:
-                  - {name: a, metrics: "http://10.0.0.1:8545"}
-                  - {name: b, metrics: "http://10.0.0.2:8545"}
+                  - {name: a, metrics: "http://127.0.0.1:8545"}
+                  - {name: b, metrics: "http://127.0.0.1:9545/v2/provider-key"}
             """;
 
-    final FakeChain a;
-    final FakeChain b;
+    private record Event(Instant at, long order, Runnable action) {}
+
+    final FakeChain a = new FakeChain(901, GENESIS);
+    final FakeChain b = new FakeChain(902, GENESIS);
+    final FakeNode nodeA = new FakeNode(a);
+    final FakeNode nodeB = new FakeNode(b);
     final VirtualWatch judge;
-    private final Map<String, FakeChain> chains = new LinkedHashMap<>();
-    private final Set<String> unreachable = new LinkedHashSet<>();
-    private final Set<String> stalled = new LinkedHashSet<>();
-    private final Map<String, MemberReading> readings = new HashMap<>();
-    private String breaking = "-";
-    private int answered = Integer.MAX_VALUE;
-    private final String yaml;
+    final List<MemberReading> readings = new ArrayList<>();
+    final List<Look> recording = new ArrayList<>();
+
+    /** Takes effect at the next restart. */
+    String yaml;
+
+    private final DetailBoard board = new DetailBoard();
+    private final PriorityQueue<Event> events =
+            new PriorityQueue<>(Comparator.comparing(Event::at).thenComparingLong(Event::order));
+    private final boolean recorded;
     private final PageParser parser;
-    private LookReader asking;
-    private Map<String, Inquiry> inquiries = Map.of();
-    private Instant now;
-    private Instant lookedUntil = Instant.MIN;
+    private ClusterConfig cluster;
+    private LookReader reader;
+    private RpcSession session;
+    private RpcCoordinator coordinator;
+    private Instant now = GENESIS.plusSeconds(3600);
+    private long order;
 
-    /** Both have been running for an hour when the agent begins. */
-    InteropWatch(Instant start) {
-        this(start, "");
+    InteropWatch() {
+        this("", false);
     }
 
-    /** @param ids all chains of the set */
-    InteropWatch(Instant start, String ids) {
-        yaml = CONFIGURATION.replace("CHAINS", ids);
-        now = start;
-        a = new FakeChain(901, now);
-        b = new FakeChain(902, now);
-        chains.put("a", a);
-        chains.put("b", b);
-        asking = beginToAsk();
-        parser = asking.format()
-                .parsers(asking.wantedFamilies(), ExpositionLimits.DEFAULT)
-                .get();
-        for (int i = 0; i < 1800; i++) {
-            makeBlocks();
-        }
+    /** The chains are an hour old. Blocks are safe after a minute and finalized after half an hour. */
+    InteropWatch(String parameters, boolean recorded) {
+        this.recorded = recorded;
+        yaml = CONFIGURATION.replace("PARAMETERS", parameters);
         judge = new VirtualWatch(yaml, now, profile -> FamilyFilter.NONE);
+        startAgent();
+        parser = reader.format()
+                .parsers(reader.wantedFamilies(), ExpositionLimits.DEFAULT)
+                .get();
+        passTime(Duration.ZERO);
     }
 
-    private LookReader beginToAsk() {
-        LookReader reader = Profiles.load().readerFor(VirtualWatch.config(yaml));
-        inquiries = new LinkedHashMap<>();
-        VirtualWatch.config(yaml).members().forEach(member -> inquiries.put(member.name(), reader.inquiry(member)));
-        return reader;
+    private void startAgent() {
+        events.clear();
+        cluster = VirtualWatch.config(yaml);
+        reader = PROFILES.readerFor(cluster);
+        reader.attach(new ReaderContext(null, board));
+        session = Objects.requireNonNull(reader.rpcSession());
+        session.begin(recorded ? now.plus(BLOCK) : now);
+        coordinator = new RpcCoordinator(session, recorded, this);
     }
 
-    /** The time of the next blocks. */
-    Instant nextBlock() {
-        return now.plus(BLOCK);
+    @Override
+    public Instant wall() {
+        return now;
     }
 
-    /** Something that a has sent, as soon as it can be referred to. */
+    @Override
+    public long nanos() {
+        return Duration.between(GENESIS, now).toNanos();
+    }
+
+    byte[] checkpoint() {
+        try {
+            return session.checkpoint().call();
+        } catch (Exception failure) {
+            throw new AssertionError(failure);
+        }
+    }
+
+    void agentRestarts() {
+        agentRestarts(checkpoint());
+    }
+
+    /** Kills the agent with its requests in flight, and starts another one from the journal and the given checkpoint. */
+    void agentRestarts(byte @Nullable [] checkpoint) {
+        startAgent();
+        reader.resume(judge.memory().at(), judge.memory().standing());
+        try {
+            if (checkpoint != null) {
+                session.restore(checkpoint);
+            }
+        } catch (IOException damaged) {
+            session.checkpointLost();
+        }
+        judge.agentRestarts();
+    }
+
+    /** A log on chain a that can be referenced. */
     CrossChainMessage sentByA() {
-        CrossChainMessage sent = a.send("ten", nextBlock());
+        CrossChainMessage sent = a.send("ten");
         watchFor(Duration.ofSeconds(4));
         return sent;
     }
 
-    /** Blocks are safe after a minute and final after half an hour. */
-    private void makeBlocks() {
-        now = now.plus(BLOCK);
-        chains.forEach((name, chain) -> {
-            if (!stalled.contains(name)) {
-                chain.mine(now);
-                chain.settle(30, 900);
+    /** Executes a message with a wrong payload in the next block of b, and returns the transaction hash. */
+    @CanIgnoreReturnValue
+    String forge() {
+        return b.execute(a.send("ten").withPayload("a thousand"));
+    }
+
+    /** The chains advance while the agent is not running. */
+    void passTime(Duration duration) {
+        now = now.plus(duration);
+        a.mineUntil(now);
+        b.mineUntil(now);
+    }
+
+    void watchFor(int seconds) {
+        watchFor(Duration.ofSeconds(seconds));
+    }
+
+    /** Each step mines a block, scrapes, and runs all requests that complete before the next step. */
+    void watchFor(Duration duration) {
+        for (long step = duration.dividedBy(BLOCK); step > 0; step--) {
+            passTime(BLOCK);
+            Instant tick = now;
+            cluster.members().forEach(this::scrape);
+            while (!events.isEmpty() && events.element().at().isBefore(tick.plus(BLOCK))) {
+                Event event = events.remove();
+                now = Instants.later(now, event.at());
+                event.action().run();
+                cluster.members().forEach(member -> Stream.of(Lane.values()).forEach(lane -> send(member, lane)));
             }
+            now = tick;
+        }
+    }
+
+    private void scrape(MemberConfig member) {
+        Instant asked = now;
+        exchange(member, Objects.requireNonNull(reader.inquiry(member)), result -> {
+            Look look = coordinator.scraped(
+                    new Look(cluster.name(), member, asked, now, result.failure(), result.page(), false));
+            MemberReading reading = reader.read(look);
+            recording.add(look);
+            readings.add(reading);
+            judge.accept(reading);
         });
     }
 
-    void watchFor(Duration duration) {
-        for (Instant end = now.plus(duration); now.isBefore(end); ) {
-            makeBlocks();
-            chains.keySet().forEach(this::look);
+    private void send(MemberConfig member, Lane lane) {
+        String body = coordinator.next(member.name(), lane);
+        if (body != null) {
+            exchange(member, previous -> body, result -> {
+                if (result.failure() == null) {
+                    coordinator.completed(member, lane, result.page());
+                } else {
+                    coordinator.failed(member.name(), lane, result.failure().word());
+                }
+            });
         }
     }
 
-    /** Time passes, and nobody looks. */
-    void passTime(Duration duration) {
-        for (Instant end = now.plus(duration); now.isBefore(end); ) {
-            makeBlocks();
-        }
-    }
-
-    /** The member's node has lost its data, and makes another chain of the same number. */
-    void beginAnew(String member) {
-        chains.put(member, new FakeChain(901, now));
-    }
-
-    void goesAway(String member) {
-        unreachable.add(member);
-    }
-
-    void comesBack(String member) {
-        unreachable.remove(member);
-    }
-
-    void stalls(String member) {
-        stalled.add(member);
-    }
-
-    /** Another agent takes over, which knows until when the one before it looked. */
-    void agentRestarts() {
-        asking = beginToAsk();
-        asking.resume(lookedUntil, judge.memory().standing());
-        judge.agentRestarts();
-    }
-
-    /** What the last verdict on a condition of a chain names as wrong. */
-    String says(String condition, String member) {
-        Verdict said = Objects.requireNonNull(judge.last(new Topic(condition, member)));
-        return String.valueOf(said.evidence().get("says"));
-    }
-
-    /** From now on looks break off over questions about this. */
-    void breakOver(String about) {
-        breaking = about;
-    }
-
-    /** From now on so many requests are answered in each look. */
-    void answerOnly(int requests) {
-        answered = requests;
-    }
-
-    /** What the last look at the member said. */
-    MemberReading reading(String member) {
-        return Objects.requireNonNull(readings.get(member));
-    }
-
-    void look(String member) {
-        Instant asked = now.plusMillis(100);
-        lookedUntil = asked;
-        StringBuilder bodies = new StringBuilder();
-        if (!unreachable.contains(member)) {
-            Inquiry inquiry = Objects.requireNonNull(inquiries.get(member));
-            FakeChain chain = Objects.requireNonNull(chains.get(member));
-            String question = inquiry.next(null);
-            for (int i = 0; question != null && i < answered && !question.contains(breaking); i++) {
-                String body = chain.answer(question);
-                bodies.append(body);
-                question = i == answered - 1 ? null : inquiry.next(parse(body));
+    private void exchange(MemberConfig member, Inquiry request, Consumer<PageResult> handler) {
+        FakeNode node = member.name().equals("a") ? nodeA : nodeB;
+        Inquiry inquiry = coordinator.limit(member.name(), request);
+        String body = inquiry.next(null);
+        FakeNode.Reply reply = body == null || node.down ? null : node.handle(body, now);
+        events.add(new Event(body == null ? now : now.plus(node.latency), order++, () -> {
+            if (reply == null) {
+                handler.accept(new PageResult(ScrapeFailure.REFUSED, Page.EMPTY));
+            } else if (reader.format().refusal(reply.status()) != null) {
+                inquiry.refused(reply.status(), reply.retryAfter());
+                handler.accept(new PageResult(ScrapeFailure.BAD_STATUS, Page.EMPTY));
+            } else {
+                handler.accept(parse(reply.body()));
             }
-        }
-        if (bodies.isEmpty()) {
-            judge.look(new RecordedLook(1, asked, asked, member, ScrapeFailure.REFUSED, 0, "", false));
-            return;
-        }
-        Instant end = asked.plusMillis(50);
-        MemberConfig config = new MemberConfig(member, "chain", null, MemberConfig.Access.PLAIN, null);
-        Look look = new Look("superchain", config, asked, end, null, parse(bodies.toString()), false);
-        readings.put(member, asking.read(look));
-        judge.look(new RecordedLook(1, asked, end, member, null, 200, bodies.toString(), false));
+        }));
     }
 
-    private Page parse(String body) {
+    PageResult parse(String body) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         parser.reset();
         var unused = parser.accept(bytes, 0, bytes.length);
-        return parser.finish().page();
+        return parser.finish();
+    }
+
+    Verdict verdict(String condition, String member) {
+        return Objects.requireNonNull(judge.last(new Topic(condition, member)));
+    }
+
+    String says(String condition, String member) {
+        return String.valueOf(verdict(condition, member).evidence().get("says"));
+    }
+
+    ChainProgress progress(String member) {
+        return Objects.requireNonNull(
+                Objects.requireNonNull(board.members(cluster.name()).get(member))
+                        .progress());
+    }
+
+    Stream<MessageReport> messages() {
+        return board.members(cluster.name()).values().stream()
+                .flatMap(details -> details.messages().get());
+    }
+
+    /** The transactions of the messages that have a status. */
+    List<String> transactions(MessageStatus status) {
+        return messages()
+                .filter(message -> message.status() == status)
+                .map(MessageReport::transactionHash)
+                .toList();
     }
 }

@@ -79,13 +79,13 @@ class ZksyncFaultsTest {
         sum = "not_ready";
         components.put("tree", "not_ready");
         watchFor(Duration.ofMinutes(2));
-        assertThat(watch.fired()).as("it may just be starting").isEmpty();
+        assertThat(watch.fired()).as("it may just be starting").doesNotContain("member-unready");
         watchFor(Duration.ofSeconds(20));
 
-        assertThat(watch.firing()).containsExactly("member-unready");
+        assertThat(watch.firing()).containsExactly("chain-unavailable", "member-unready");
         assertThat(watch.last(new Topic("member-unready", NODE)))
                 .satisfies(said -> assertThat(said.evidence()).containsEntry("says", "tree not_ready"));
-        assertThat(incident().firstCause().next()).startsWith("curl -s http://10.0.0.1:3081/health");
+        assertThat(incident().firstCause().next()).contains("curl -s http://10.0.0.1:3081/health");
 
         sum = "ready";
         components.put("tree", "ready");
@@ -132,7 +132,7 @@ class ZksyncFaultsTest {
         components.remove("sync_state");
         watchFor(Duration.ofHours(4));
 
-        assertThat(watch.fired()).containsExactly("member-booting");
+        assertThat(watch.fired()).containsExactly("chain-unavailable", "member-booting");
         assertThat(incident().severity()).isEqualTo(Severity.WARNING);
     }
 
@@ -162,7 +162,7 @@ class ZksyncFaultsTest {
         components.clear();
         watchFor(Duration.ofSeconds(140));
 
-        assertThat(watch.firing()).containsExactly("member-unready");
+        assertThat(watch.firing()).containsExactly("chain-unavailable", "member-unready");
     }
 
     @Test
@@ -182,7 +182,7 @@ class ZksyncFaultsTest {
         watch.agentRestarts();
         watchFor(Duration.ofSeconds(30));
 
-        assertThat(watch.firing()).containsExactly("member-unready");
+        assertThat(watch.firing()).containsExactly("chain-unavailable", "member-unready");
         assertThat(incident().id()).isEqualTo(id);
     }
 }

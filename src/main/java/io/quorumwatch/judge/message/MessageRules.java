@@ -13,23 +13,13 @@ import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.Rules;
 import io.quorumwatch.judge.SignalPart;
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
 
-/**
- * Whether each chain executes only what others have sent, and whether that can be seen. An invalid message is worth a warning at once and a
- * page as soon as another look confirms it: its block has to be replaced. Where the chain calls that block safe all the same, its rules
- * have failed (facts/op-interop.md 4.7).
- */
+/** The message conditions for which a missing input has a meaning of its own. The others are rules in the profile. */
 public final class MessageRules implements Rules {
 
-    private static final List<SignalPart> ALL = List.of(
-            new SignalPart(Condition.MESSAGE_INVALID, Signal.MESSAGES_INVALID),
-            new SignalPart(Condition.CROSS_SAFETY_VIOLATED, Signal.MESSAGES_INVALID_SAFE),
-            new SignalPart(Condition.MESSAGE_UNDECLARED, Signal.MESSAGES_UNDECLARED),
-            new SignalPart(Condition.MESSAGE_UNVERIFIED, Signal.MESSAGES_UNDECIDED, Limit.MESSAGE_UNDECIDED_SECONDS),
-            new SignalPart(Condition.FINALITY_VIOLATED, Signal.FINALITY_BROKEN),
-            new SignalPart(Condition.CHAIN_STALLED, Signal.HEAD_AGE, Limit.HEAD_AGE_SECONDS));
+    private static final SignalPart UNDECLARED =
+            new SignalPart(Condition.MESSAGE_UNDECLARED, Signal.MESSAGES_UNDECLARED);
 
     private static final SignalPart UNREAD =
             new SignalPart(Condition.MESSAGES_UNREAD, Signal.MESSAGES_UNREAD, Limit.MESSAGES_UNREAD_SECONDS);
@@ -72,7 +62,8 @@ public final class MessageRules implements Rules {
         for (MemberView member : view.members()) {
             // A chain goes on while the node is gone that tells of it, and so does what is wrong with it.
             UnknownReason hidden = member.looked() ? UnknownReason.MEMBER_HIDDEN : UnknownReason.NOT_LOOKED_YET;
-            ALL.forEach(part -> part.assess(now, plan, member, hidden, hidden, findings));
+            UnknownReason missing = member.signals().get("transactions-missing") > 0 ? UnknownReason.NO_SIGNAL : hidden;
+            UNDECLARED.assess(now, plan, member, hidden, missing, findings);
             assessUnread(now, member, findings);
         }
     }

@@ -1,163 +1,220 @@
 package io.quorumwatch.profile.interop;
 
-import io.quorumwatch.source.exposition.Labels;
-import io.quorumwatch.source.exposition.Sample;
+import io.quorumwatch.bus.ChainProgress;
+import io.quorumwatch.bus.MessageStatus;
+import io.quorumwatch.source.rpc.Lane;
 import io.quorumwatch.source.rpc.Question;
+import io.quorumwatch.source.rpc.RpcResponse;
+import io.quorumwatch.source.rpc.RpcSession;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Chains that execute one another's messages. Takes in answers in any order and any number of times, and says what is still wanted of whom;
- * messages are judged by what the chains hold at present.
- */
+/** The chains that execute one another's messages. Routes calls and responses between their followers and their open messages. */
 final class DependencySet {
 
-    /** So many questions are told at once; those that are left come with the next ones. A block may hold thousands of messages. */
-    private static final int MOST_AT_ONCE = 12;
+    /** Scanning pauses at this many open messages, shared among the members. Blocks then stay queued, and the lag is reported. */
+    private static final int MAX_OPEN = 50_000;
 
-    private final Chains chains = new Chains();
-    private final OpenMessages messages = new OpenMessages();
-    private final MessageCheck check;
+    /** The backfill of a chain waits while this many of its messages are undecided. */
+    private static final int MAX_UNDECIDED = 500;
 
-    /** See {@link MessageCheck#MessageCheck} for the numbers. */
-    DependencySet(Set<String> members, Set<String> ids, long expirySeconds) {
-        check = new MessageCheck(chains, ids, expirySeconds);
-        keepOnly(members);
+    /** After this long, undecided messages in finalized blocks make way for a waiting backfill. */
+    private static final long EVICT_SECONDS = 600;
+
+    /** Messages this close to the head are verified on the head lane. */
+    private static final int URGENT_BLOCKS = 64;
+
+    private static final long MAX_LOOK_BACK_SECONDS = Duration.ofHours(12).toSeconds();
+
+    final ChainRegistry chains;
+
+    private final MessageVerifier verifier;
+
+    /** The time of the latest scrape in epoch seconds. Responses carry no time of their own, which keeps replays exact. */
+    private long now;
+
+    private boolean lookBack = true;
+
+    DependencySet(InteropSettings settings, MessageEvents events) {
+        chains = new ChainRegistry(settings.chains(), this::reorg);
+        verifier = new MessageVerifier(chains, settings, events);
     }
 
-    void keepOnly(Set<String> members) {
-        chains.keepOnly(members);
-        messages.keepOnly(members);
+    long now() {
+        return now;
     }
 
-    /** Nobody has looked since then: also what has become final meanwhile is to be read. */
-    void readFrom(Instant time) {
-        chains.readFrom(time.getEpochSecond());
+    void setTime(Instant time) {
+        now = time.getEpochSecond();
     }
 
-    /** The member's chain is another one now, or has gone back behind what was final: its messages are read again. */
-    void forgetMessages(String member) {
-        messages.forget(member);
+    /** For recordings that have already decided how far back each chain is read. */
+    void disableLookBack() {
+        lookBack = false;
     }
 
-    /** The clock was set back: the time that messages have been as they are begins anew. */
-    void forgetTimes() {
-        messages.forgetTimes();
-    }
-
-    Chain chain(String member) {
-        return chains.of(member);
-    }
-
-    /** Looks again at what the member's chain has executed, and lets go of what is settled. */
-    Tally review(String member, Instant now) {
-        Tally tally = messages.review(member, chains, check, now);
-        Chain chain = chains.of(member);
-        List<Block> forgotten = chain.forgetSettled();
-        String id = chain.id();
-        if (id != null && !forgotten.isEmpty()) {
-            Set<Long> needed = messages.heightsReferredTo(id);
-            forgotten.stream()
-                    .filter(block -> needed.contains(block.number()))
-                    .forEach(block -> chains.remember(chain, block));
+    Stream<Question> calls(String member, Lane lane) {
+        ChainFollower node = chains.get(member);
+        Stream<Question> status = lane == Lane.HEAD ? node.statusCalls() : Stream.empty();
+        if (!node.isIdentified()) {
+            return status;
         }
-        return tally;
-    }
-
-    /** Takes in what the member has answered. What cannot be understood of it was not answered. */
-    void learn(String member, List<Sample> samples) {
-        for (Answer answer : Answer.of(samples)) {
-            try {
-                learn(member, chains.of(member), answer);
-            } catch (IllegalArgumentException notUnderstood) {
-                // It stays wanted.
-            }
-        }
-    }
-
-    private void learn(String member, Chain chain, Answer answer) {
-        switch (answer.word(0)) {
-            case Wanted.EXECUTED -> {
-                Block block = chain.searched(answer.word(1));
-                if (block != null) {
-                    answer.results().forEach(log -> messages.add(member, block, log));
-                }
-            }
-            case Wanted.LOGS -> check.learnLogs(chain, answer, messages.all());
-            default -> {
-                if (!answer.results().isEmpty()) {
-                    learn(chain, answer, answer.results().get(0));
-                } else if (answer.word(0).equals(Wanted.BLOCK)) {
-                    chain.learnMissing(Hex.number(answer.word(1)));
+        List<Question> evidence = new ArrayList<>();
+        for (ChainFollower chain : chains.all()) {
+            long urgentAbove = chain.heads.height() - URGENT_BLOCKS;
+            for (TrackedMessage message : chain.messages.active()) {
+                Lane own = message.execution.block() > urgentAbove ? Lane.HEAD : Lane.BACKFILL;
+                for (TrackedMessage.Fetch fetch : message.fetches) {
+                    if (own == lane && fetch.node().equals(node)) {
+                        evidence.add(fetch.call());
+                    }
                 }
             }
         }
+        return Stream.concat(
+                Stream.concat(status, evidence.stream()), hasRoom(node, lane) ? node.scanCalls(lane) : Stream.empty());
     }
 
-    private void learn(Chain chain, Answer answer, Labels result) {
-        switch (answer.word(0)) {
-            case Wanted.CHAIN -> chain.learnId(Hex.plain(Block.text(result, "value")));
-            case Wanted.LATEST -> chain.learnLatest(Block.of(result));
-            case Wanted.SAFE -> chain.learnSafe(Block.of(result));
-            case Wanted.FINALIZED -> chains.learnFinalized(chain, Block.of(result));
-            case Wanted.BLOCK -> chains.learnBlock(chain, Block.of(result));
-            case Wanted.TRANSACTION -> messages.learnTransaction(answer.word(1), result.get("accessList"));
-            default -> {}
-        }
+    private boolean hasRoom(ChainFollower chain, Lane lane) {
+        int free = MAX_OPEN / chains.all().size() - chain.messages.open().size();
+        return lane == Lane.HEAD ? free > -MAX_UNDECIDED : free > 0 && chain.messages.undecided() < MAX_UNDECIDED;
     }
 
-    /**
-     * What the member is to be asked next, the blocks first, since what they hold decides what else is to be asked.
-     *
-     * @param leftOut which questions are not to be asked
-     * @return empty when all is known that it can tell
-     */
-    List<Question> wanted(String member, Predicate<Question> leftOut) {
-        Chain chain = chains.of(member);
-        List<Question> blocks = chain.wanted().stream().map(Wanted::block).toList();
-        if (!blocks.isEmpty()) {
-            return blocks;
+    void accept(String member, List<RpcResponse> responses) {
+        if (!chains.has(member)) {
+            return;
         }
-        Set<Question> wanted = new LinkedHashSet<>();
-        if (!messages.areMany()) {
-            chain.unsearched().stream()
-                    .map(Wanted::executed)
-                    .filter(leftOut.negate())
-                    .limit(MOST_AT_ONCE)
-                    .forEach(wanted::add);
-        }
-        for (OpenMessage open : messages.all()) {
-            if (wanted.size() >= 2 * MOST_AT_ONCE) {
-                break;
+        Map<String, RpcResponse> byId = new HashMap<>();
+        for (RpcResponse received : responses) {
+            int separator = received.id().indexOf(RpcSession.EPOCH_SEPARATOR);
+            RpcResponse response =
+                    separator < 0 ? received : received.withId(received.id().substring(0, separator));
+            if (separator >= 0
+                    && chains.get(member)
+                            .heads
+                            .isObsolete(received.id().substring(separator + RpcSession.EPOCH_SEPARATOR.length()))) {
+                continue;
             }
-            if (open.isWanting()) {
-                wantedFor(open, member, chain).filter(leftOut.negate()).forEach(wanted::add);
+            if (response.id().equals(Calls.CHAIN)) {
+                identify(member, response);
+            }
+            chains.get(member).accept(response, now);
+            byId.put(response.id(), response);
+        }
+        ChainFollower node = chains.get(member);
+        if (node.start() && lookBack) {
+            coverOpenMessages();
+        }
+        for (ChainFollower chain : chains.all()) {
+            chain.messages.active().forEach(message -> message.accept(node, byId));
+            evaluate(chain, message -> message.dirty);
+        }
+    }
+
+    private void identify(String member, RpcResponse response) {
+        String id =
+                response.results().isEmpty() ? null : response.results().get(0).get("value");
+        if (id != null && id.matches("0x\\p{XDigit}{1,64}")) {
+            chains.identify(member, Hex.plain(id.toLowerCase(Locale.ROOT)), now);
+        }
+    }
+
+    /** A message is open until both of its blocks are finalized, so every chain is read from the oldest finalized time in the set. */
+    private void coverOpenMessages() {
+        long oldest = chains.all().stream()
+                .flatMap(chain -> Stream.ofNullable(chain.finalized.block()))
+                .mapToLong(Block::timestamp)
+                .min()
+                .orElse(0);
+        for (ChainFollower chain : chains.all()) {
+            Block own = chain.finalized.block();
+            if (own != null) {
+                chain.coverage.extendTo(own.number()
+                        - (long) Math.ceil(
+                                Math.min(MAX_LOOK_BACK_SECONDS, own.timestamp() - oldest) / chain.blockSeconds()));
             }
         }
-        return List.copyOf(wanted);
     }
 
-    /** A question that the member has refused for so long that it is not asked any more. */
-    void giveUp(String member, Question question) {
-        String[] about = question.id().split(" ");
-        if (about[0].equals(Wanted.EXECUTED)) {
-            var unused = chains.of(member).searched(about[1]);
+    /** Applies a scraped head, evaluates the messages that waited for it, and closes those that are settled. */
+    void acceptHead(String member, Block head) {
+        ChainFollower node = chains.get(member);
+        node.acceptHead(head, now);
+        chains.electSources();
+        closeSettled(node);
+        for (ChainFollower chain : chains.all()) {
+            evaluate(chain, message -> chain.equals(node) || message.fetches.isEmpty());
+            if (chain.messages.active().stream()
+                    .anyMatch(message -> message.impact != Impact.NONE && message.impact != Impact.CROSS_SAFE)) {
+                node.safe.refresh();
+            }
         }
     }
 
-    private Stream<Question> wantedFor(OpenMessage open, String member, Chain chain) {
-        boolean isOwn = open.member().equals(member);
-        long height = open.block().number();
-        boolean isLost = isOwn && !open.isFinal() && chain.isBefore(height) && chains.at(chain, height) == null;
-        return Stream.of(
-                        isOwn && open.declared() == null ? Wanted.transaction(open.transaction()) : null,
-                        isLost ? Wanted.block(height) : null,
-                        check.wanted(chain, open))
-                .filter(Objects::nonNull);
+    private void evaluate(ChainFollower chain, Predicate<TrackedMessage> which) {
+        chain.messages.active().stream()
+                .filter(which)
+                .toList()
+                .forEach(message -> verifier.evaluate(chain, message, now));
+    }
+
+    private void closeSettled(ChainFollower chain) {
+        long undecidedLimit = hasRoom(chain, Lane.BACKFILL) ? MessageTable.RETENTION_SECONDS : EVICT_SECONDS;
+        boolean unknownChainReported = false;
+        for (TrackedMessage message : List.copyOf(chain.messages.open())) {
+            Identifier id = message.identifier();
+            ChainFollower source = id == null ? null : chains.source(id.chain());
+            if (message.sourceMember != null && (source == null || !source.member.equals(message.sourceMember))) {
+                message.sourceMember = null;
+                chain.messages.reverify(message, now);
+            }
+            boolean finalized = chain.heads.isSettled(message.execution.block());
+            boolean expired = finalized && message.age(now) > MessageTable.RETENTION_SECONDS;
+            boolean close;
+            if (message.hasFailed()) {
+                close = expired;
+            } else if (message.isUndecided()) {
+                close = finalized && message.age(now) > undecidedLimit;
+            } else if (message.validity == Validity.UNKNOWN_CHAIN) {
+                // There can be any number of these, so the oldest represents them all.
+                close = source == null && (expired || unknownChainReported);
+                unknownChainReported = true;
+            } else {
+                close = id == null
+                        || source == null
+                        || (message.pass == null && finalized && source.heads.isSettled(id.block()));
+            }
+            if (close) {
+                close(chain, message);
+            }
+        }
+    }
+
+    private void close(ChainFollower chain, TrackedMessage message) {
+        chain.messages.close(message);
+        if (message.isUndecided() || message.status == MessageStatus.DISPUTED) {
+            BlockRange block = BlockRange.of(message.execution.block());
+            chain.coverage.requeue(block);
+            chain.coverage.giveUp(block, ChainProgress.Reason.UNVERIFIABLE, now);
+        }
+    }
+
+    private void reorg(ChainFollower node, long kept) {
+        for (ChainFollower chain : chains.all()) {
+            for (TrackedMessage message : chain.messages.open()) {
+                Identifier id = message.identifier();
+                if ((chain.equals(node) && message.execution.block() > kept)
+                        || (id != null && node.member.equals(message.sourceMember) && id.block() > kept)) {
+                    chain.messages.reverify(message, now);
+                }
+            }
+        }
     }
 }

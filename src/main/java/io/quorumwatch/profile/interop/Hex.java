@@ -1,6 +1,8 @@
 package io.quorumwatch.profile.interop;
 
+import java.math.BigInteger;
 import java.util.HexFormat;
+import java.util.Locale;
 
 /** Numbers and bytes as nodes write them: hexadecimal behind {@code 0x}. What is written otherwise is refused with an exception. */
 final class Hex {
@@ -27,12 +29,12 @@ final class Hex {
         return PREFIX + HexFormat.of().formatHex(bytes);
     }
 
-    /** A hash of 32 bytes, as it is. */
+    /** A hash of 32 bytes, in lower case. */
     static String hash(String text) {
         if (text.length() != HASH_LENGTH || !digits(text).chars().allMatch(HexFormat::isHexDigit)) {
             throw new IllegalArgumentException("not a hash");
         }
-        return text;
+        return text.toLowerCase(Locale.ROOT);
     }
 
     /** A number of any size in the one form that all its spellings share. */
@@ -43,6 +45,10 @@ final class Hex {
             zeros++;
         }
         return PREFIX + digits.substring(zeros);
+    }
+
+    static String decimal(String text) {
+        return new BigInteger(digits(text), 16).toString();
     }
 
     private static String digits(String text) {

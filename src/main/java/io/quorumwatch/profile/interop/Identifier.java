@@ -1,7 +1,5 @@
 package io.quorumwatch.profile.interop;
 
-import java.math.BigInteger;
-
 /**
  * Which log a message refers to, as whoever executes it claims: every field may be anything, and none may become a label.
  *
@@ -15,7 +13,6 @@ record Identifier(String origin, long block, long logIndex, long timestamp, Stri
 
     /** For people, who know chains by their decimal numbers. */
     String text() {
-        return "chain " + new BigInteger(chain.substring(2), 16) + " block " + Long.toUnsignedString(block) + " log "
-                + logIndex;
+        return "chain " + Hex.decimal(chain) + " block " + Long.toUnsignedString(block) + " log " + logIndex;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.interop;
 
+import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
@@ -9,172 +10,235 @@ import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
-import io.quorumwatch.source.exposition.Sample;
-import io.quorumwatch.source.rpc.AnswerParser;
+import io.quorumwatch.source.rpc.Lane;
+import io.quorumwatch.source.rpc.Question;
+import io.quorumwatch.source.rpc.RpcResponse;
+import io.quorumwatch.source.rpc.RpcSession;
+import io.quorumwatch.source.rpc.RpcTranscript;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.ReaderContext;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says of each chain how far it is, and what is wrong with the messages that it has executed. */
-public final class InteropDeriver implements Deriver {
+/** Connects a {@link DependencySet} to the agent: scrapes deliver heads and take signals, and all other calls run between scrapes. */
+public final class InteropDeriver implements Deriver, RpcSession {
 
-    /** The fields of answers that are read. */
-    public static final List<String> FAMILIES = Wanted.FIELDS;
+    /** The result fields that are read. */
+    public static final List<String> FAMILIES = Calls.FIELDS;
 
-    /** While the first are true of a chain, its messages are not known; the others are about messages that have to be found again. */
-    private static final Set<String> TO_READ_AGAIN = Set.of(
+    /** Without a checkpoint, the chains are read again from when one of these began. */
+    private static final Set<String> NEEDS_RESCAN = Set.of(
             "member-down",
             "member-unready",
             "messages-unread",
             "message-invalid",
             "cross-safety-violated",
             "message-undeclared",
-            "message-unverified");
+            "message-unverified",
+            "nodes-disagree",
+            "blocks-unchecked",
+            "transactions-missing");
 
-    /** So long a final block that was replaced goes on being told. */
-    private static final Duration TOLD_FOR = Duration.ofDays(1);
+    private static final Pattern REPLACED_BLOCK = Pattern.compile("block (\\d{1,18}) was (?:final|replaced)");
 
-    /** Longer than it takes to look at another chain, and shorter than what fired takes to be over. */
-    private static final double USUAL_SECONDS = 4;
-
-    private static final int LONGEST_COMPLAINT = 200;
-    private static final double MILLIS = 1000;
-
+    private final String cluster;
+    private final InteropSettings settings;
+    private final MessageEvents events;
     private final DependencySet set;
-    private final Map<String, Interview> interviews = new HashMap<>();
-    private final Map<String, Overturned> overturned = new HashMap<>();
+    private final LegacyRecording legacy;
+    private Map<String, DetailBoard.MemberDetails> details = new HashMap<>();
+    private @Nullable Path checkpointFile;
+    private boolean checkpointFailing;
+    private long checkpointLostUntil;
 
-    /** A final block that was replaced, in words, and when that was seen. */
-    private record Overturned(String text, Instant at) {}
+    /** A scraped node must not be able to pose as a recording, which speaks for all members. */
+    private boolean live;
 
-    public InteropDeriver(Profile profile, ClusterConfig cluster) {
-        set = new DependencySet(
-                cluster.members().stream().map(MemberConfig::name).collect(Collectors.toUnmodifiableSet()),
-                cluster.parameters().numbers("chains").stream().map(Hex::of).collect(Collectors.toUnmodifiableSet()),
-                cluster.parameters()
-                        .duration("message-expiry", Duration.ofDays(7))
-                        .toSeconds());
+    public InteropDeriver(Profile profile, ClusterConfig config) {
+        cluster = config.name();
+        settings = InteropSettings.of(config.parameters());
+        events = new MessageEvents(cluster);
+        set = new DependencySet(settings, events);
+        legacy = new LegacyRecording(set);
+        set.chains.setMembers(
+                config.members().stream().map(MemberConfig::name).collect(Collectors.toSet()), Long.MAX_VALUE);
     }
 
     @Override
-    public void resume(Instant until, List<Verdict> standing) {
-        Instant from = until;
-        for (Verdict verdict : standing) {
-            if (TO_READ_AGAIN.contains(verdict.condition()) && verdict.since().isBefore(from)) {
-                from = verdict.since();
-            }
-            if (verdict.condition().equals("finality-violated") && verdict.subject() != null) {
-                String text = String.valueOf(verdict.evidence().get("says"));
-                overturned.put(verdict.subject(), new Overturned(text, verdict.since()));
-            }
-        }
-        set.readFrom(from);
+    public void attach(ReaderContext context) {
+        Path directory = context.stateDirectory();
+        checkpointFile =
+                directory == null ? null : directory.resolve("checkpoints").resolve(cluster + ".json");
+        details = context.details().open(cluster);
+        events.enable();
+    }
+
+    @Override
+    public RpcSession rpcSession() {
+        return this;
     }
 
     @Override
     public Inquiry inquiry(MemberConfig member) {
-        Interview interview = new Interview(set, member.name());
-        interviews.put(member.name(), interview);
-        return interview;
+        live = true;
+        return previous -> previous == null ? Question.body(List.of(Calls.head())) : null;
+    }
+
+    /** Covers an upgrade, and a reload without a state directory. A checkpoint overrides it. */
+    @Override
+    public void resume(Instant until, List<Verdict> active) {
+        startNoLaterThan(until);
+        for (Verdict verdict : active) {
+            if (NEEDS_RESCAN.contains(verdict.condition())) {
+                startNoLaterThan(verdict.since());
+            }
+            String member = verdict.subject();
+            if (verdict.condition().equals("finality-violated")
+                    && verdict.firing()
+                    && member != null
+                    && set.chains.has(member)) {
+                Matcher block =
+                        REPLACED_BLOCK.matcher(String.valueOf(verdict.evidence().get("says")));
+                set.chains
+                        .get(member)
+                        .restoreViolation(
+                                block.find() ? Long.parseLong(block.group(1)) : 0,
+                                verdict.since().getEpochSecond());
+            }
+        }
+    }
+
+    private void startNoLaterThan(Instant time) {
+        set.chains.all().forEach(chain -> chain.startNoLaterThan(Math.max(0, time.getEpochSecond())));
     }
 
     @Override
     public void keepOnly(Set<String> members) {
-        set.keepOnly(members);
-        interviews.keySet().retainAll(members);
-        overturned.keySet().retainAll(members);
+        set.chains.setMembers(members, set.now() == 0 ? Long.MAX_VALUE : set.now());
+        details.keySet().retainAll(members);
     }
 
+    /** Progress is measured in blocks, so it survives a step of the clock. */
     @Override
-    public void startOver() {
-        set.forgetTimes();
-    }
+    public void startOver() {}
 
     @Override
     public Derivation derive(Look look, PageIndex page, boolean restarted) {
         String member = look.member().name();
-        Instant now = look.answeredAt();
-        Interview interview = interviews.get(member);
-        List<Sample> samples = look.page().samples();
-        set.learn(member, samples.subList(interview == null ? 0 : interview.end(samples.size()), samples.size()));
-        if (!tellsHead(samples)) {
-            Signals.Builder silent = new Signals.Builder();
-            silent.set(Signal.UNREADY, 1);
-            return new Derivation(Scope.ALL, silent.build(), null, null, Map.of(), refusal(samples), false);
+        List<RpcResponse> responses =
+                RpcResponse.of(look.page().samples(), look.member().metrics());
+        if (!live) {
+            responses = RpcTranscript.replay(responses, set::accept);
         }
-        Tally tally = set.review(member, now);
-        Chain chain = set.chain(member);
-        Block replaced = chain.takeOverturned();
-        if (replaced != null) {
-            set.forgetMessages(member);
-            overturned.put(
-                    member, new Overturned("block " + replaced.number() + " was final and has been replaced", now));
-        }
-        overturned.values().removeIf(told -> told.at().plus(TOLD_FOR).isBefore(now));
-
-        return new Derivation(
-                Scope.ALL, signals(member, chain, tally, now), null, null, Map.of(), complaint(member, tally), false);
-    }
-
-    private Signals signals(String member, Chain chain, Tally tally, Instant now) {
+        set.setTime(look.answeredAt());
+        RpcResponse response = responses.stream()
+                .filter(each -> Set.of(Calls.HEAD, LegacyRecording.HEAD, "").contains(each.id()))
+                .min(Comparator.comparing(RpcResponse::failed))
+                .orElseGet(() -> RpcResponse.failure("", "the response does not contain the latest block", 0));
+        Block head = Block.of(response);
         Signals.Builder signals = new Signals.Builder();
-        Block latest = chain.latest();
-        signals.set(Signal.IN_GROUP, 1);
-        signals.set(Signal.UNREADY, 0);
-        if (latest != null) {
-            signals.set(Signal.COMMIT_INDEX, latest.number());
-            signals.set(Signal.HEAD_AGE, Math.max(0, (now.toEpochMilli() - 1000 * latest.timestamp()) / MILLIS));
+        if (head != null) {
+            set.acceptHead(member, head);
+            if (!live && response.id().equals(LegacyRecording.HEAD)) {
+                legacy.accept(member, responses);
+            }
+            signals.set(Signal.COMMIT_INDEX, (double) head.number());
+            signals.set(
+                    Signal.HEAD_AGE,
+                    Math.max(0, (look.answeredAt().toEpochMilli() - 1000 * head.timestamp()) / 1000.0));
         }
-        signals.set(Signal.MESSAGES_UNREAD, chain.unreadSeconds());
-        signals.set(Signal.MESSAGES_OPEN, tally.open());
-        Instant since = tally.undecidedSince();
-        double undecided = since == null ? 0 : Duration.between(since, now).toMillis() / MILLIS;
-        signals.set(Signal.MESSAGES_UNDECIDED, undecided);
-        // That none is invalid is known only when all are decided, which takes another chain's next look.
-        boolean isKnown = undecided < USUAL_SECONDS;
-        signals.set(Signal.MESSAGES_INVALID, tally.invalid() > 0 || isKnown ? tally.invalid() : Double.NaN);
-        signals.set(
-                Signal.MESSAGES_INVALID_SAFE,
-                tally.invalidInSafe() > 0 || isKnown ? tally.invalidInSafe() : Double.NaN);
-        signals.set(Signal.MESSAGES_UNDECLARED, tally.undeclared());
-        signals.set(Signal.FINALITY_BROKEN, overturned.containsKey(member) ? 1 : 0);
-        return signals.build();
-    }
-
-    private static boolean tellsHead(List<Sample> samples) {
-        return samples.stream()
-                .anyMatch(sample -> sample.name().equals(AnswerParser.ANSWER)
-                        && Wanted.LATEST.equals(sample.labels().get("id"))
-                        && sample.value() > 0);
-    }
-
-    /** Why it answers nothing; null when it does not say. */
-    private static @Nullable String refusal(List<Sample> samples) {
-        return samples.stream()
-                .filter(sample -> sample.name().equals(AnswerParser.ERROR))
-                .map(sample -> sample.labels().get("message"))
-                .findFirst()
-                .orElse(null);
-    }
-
-    private @Nullable String complaint(String member, Tally tally) {
-        Overturned broken = overturned.get(member);
-        OpenMessage worst = tally.worst();
-        String text = Stream.of(worst == null ? null : worst.text(), broken == null ? null : broken.text())
-                .filter(Objects::nonNull)
-                .collect(Collectors.joining("; "));
-        if (text.isEmpty()) {
-            return null;
+        ChainFollower chain = set.chains.get(member);
+        chain.updateProgress(set.now());
+        ChainSummary summary = new ChainSummary(chain, set.now());
+        boolean serving = head != null || response.isRateLimited();
+        if (serving) {
+            signals.set(Signal.IN_GROUP, 1);
+            summary.addSignals(signals);
         }
-        return text.length() <= LONGEST_COMPLAINT ? text : text.substring(0, LONGEST_COMPLAINT - 1) + "…";
+        signals.set(Signal.UNREADY, serving ? 0 : 1);
+        signals.set("rate-limited", response.isRateLimited() ? 1 : 0);
+        signals.set("checkpoint-failing", checkpointFailing || set.now() < checkpointLostUntil ? 1 : 0);
+        String text = summary.text(response.error());
+        publish(chain);
+        chain.advance(settings.acknowledgedUntil());
+        return new Derivation(Scope.ALL, signals.build(), null, null, Map.of(), text, false);
+    }
+
+    @Override
+    public void scrapeFailed(Look look) {
+        ChainFollower chain = set.chains.get(look.member().name());
+        details.put(
+                chain.member, new ChainSummary(chain, look.answeredAt().getEpochSecond()).details(set.chains.labels()));
+    }
+
+    private void publish(ChainFollower chain) {
+        details.put(chain.member, new ChainSummary(chain, set.now()).details(set.chains.labels()));
+    }
+
+    @Override
+    public Stream<Question> calls(String member, Lane lane) {
+        return set.calls(member, lane);
+    }
+
+    @Override
+    public boolean needsOwnRequest(Question call) {
+        return call.id().startsWith(Calls.RANGE);
+    }
+
+    @Override
+    public String epoch(String member) {
+        return set.chains.get(member).heads.epoch();
+    }
+
+    @Override
+    public void accept(String member, List<RpcResponse> responses) {
+        set.accept(member, responses);
+    }
+
+    @Override
+    public @Nullable Path checkpointFile() {
+        return checkpointFile;
+    }
+
+    @Override
+    public void begin(Instant now) {
+        set.setTime(now);
+        startNoLaterThan(now);
+    }
+
+    @Override
+    public void restore(byte[] checkpoint) throws IOException {
+        set.chains.restore(Checkpoint.parse(checkpoint), set.now());
+        set.chains.all().forEach(this::publish);
+    }
+
+    @Override
+    public void checkpointLost() {
+        startNoLaterThan(Instant.ofEpochSecond(set.now()).minus(InteropSettings.MAX_EXPIRY));
+        checkpointLostUntil = set.now() + Duration.ofHours(1).toSeconds();
+    }
+
+    @Override
+    public Callable<byte[]> checkpoint() {
+        return set.chains.checkpoint()::toBytes;
+    }
+
+    @Override
+    public void checkpointWritten(boolean succeeded) {
+        checkpointFailing = !succeeded;
     }
 }

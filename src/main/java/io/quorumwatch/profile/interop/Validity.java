@@ -1,21 +1,23 @@
 package io.quorumwatch.profile.interop;
 
-/** Whether what a message refers to is there, and if not, why. */
-enum Validity {
-    /** Not known yet, or not any more: the chain that it refers to has to be asked. */
-    UNDECIDED("cannot be checked yet"),
-    /** Nobody is asked about that chain, and nobody has said whether it is one of the set. */
-    ELSEWHERE("refers to a chain that is not watched"),
-    VALID("valid"),
-    /** It refers to a chain of the set that is not watched, as was configured. */
-    EXCUSED("not checked"),
-    MALFORMED("the inbox has logged what is no message"),
-    FOREIGN("refers to a chain that is none of the set"),
-    FUTURE("refers to a log that is younger than itself"),
-    EXPIRED("refers to a log that is too old"),
-    TIMESTAMP("refers to a block of another time"),
-    MISSING("refers to a log that is not there"),
-    PAYLOAD("refers to a log that says something else");
+import io.quorumwatch.bus.Word;
+
+/** The outcome of the validity rules for one message. */
+enum Validity implements Word {
+    PENDING("cannot be verified yet"),
+    /** No member serves the source chain, and the configuration does not say whether it is in the dependency set. */
+    UNKNOWN_CHAIN("references a chain that is not watched"),
+    /** The source chain is in the configured dependency set, and deliberately has no member. */
+    UNWATCHED("is not checked"),
+    VALID("is valid"),
+    MALFORMED("is malformed"),
+    FOREIGN_CHAIN("references a chain outside the dependency set"),
+    FUTURE("references a log from the future"),
+    EXPIRED("references an expired log"),
+    BEFORE_ACTIVATION("references a log at or before the activation block"),
+    TIMESTAMP_MISMATCH("references a block with a different timestamp"),
+    LOG_MISSING("references a log that does not exist"),
+    PAYLOAD_MISMATCH("references a log with a different payload");
 
     private final String text;
 
@@ -23,19 +25,19 @@ enum Validity {
         this.text = text;
     }
 
-    /** What is wrong with it, for people. */
     String text() {
         return text;
     }
 
     boolean isInvalid() {
         return switch (this) {
-            case UNDECIDED, ELSEWHERE, VALID, EXCUSED -> false;
+            case PENDING, UNKNOWN_CHAIN, UNWATCHED, VALID -> false;
             default -> true;
         };
     }
 
-    boolean isUndecided() {
-        return this == UNDECIDED || this == ELSEWHERE;
+    /** Whether the failure rests on what the source chain's node returned. */
+    boolean dependsOnSource() {
+        return this == TIMESTAMP_MISMATCH || this == LOG_MISSING || this == PAYLOAD_MISMATCH;
     }
 }

@@ -1,15 +1,10 @@
 /**
- * Messages between the chains of one dependency set (Optimism's interop). Whoever executes a message on one chain names a log of another
- * one; if there is no such log, the block that executes it is invalid and has to be replaced.
+ * Checks the messages between the chains of an OP Stack dependency set. An executing message references a log on a source chain; if that log
+ * does not exist, the executing block is invalid and must be replaced.
  *
- * <p>The way through here: a {@link io.quorumwatch.profile.interop.Interview} asks each chain's node what
- * {@link io.quorumwatch.profile.interop.DependencySet} still wants to know. Every {@link io.quorumwatch.profile.interop.Chain} is read from
- * the last block on before which all is settled, so that an agent that begins anew misses no open message; what its blocks execute stays an
- * {@link io.quorumwatch.profile.interop.OpenMessage} until both its ends are final, and {@link io.quorumwatch.profile.interop.MessageCheck}
- * says whether it stands. Sources: facts/op-interop.md 1 and 4.
- *
- * <p>Not decided here, because it is a question about the whole graph of messages: whether messages that execute one another within the same
- * second are legal, and whether a valid message refers to a block that another one makes invalid.
+ * <p>Each member has a {@code ChainFollower}. Its {@code HeadTracker} detects reorgs, its {@code Coverage} records which blocks are
+ * outstanding, and its {@code BlockScanner} finds their messages. {@code MessageVerifier} then decides each message. None of them does I/O:
+ * they list the calls that they need and accept responses, so the same code runs live, in replays and in virtual-time tests.
  */
 @NullMarked
 package io.quorumwatch.profile.interop;

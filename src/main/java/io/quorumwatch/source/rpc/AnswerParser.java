@@ -27,13 +27,20 @@ public final class AnswerParser extends JsonPageParser {
     /** That a question was refused: {@code id}, {@code message}, and the code as its value. */
     public static final String ERROR = "rpc_error";
 
+    /** The label of an {@link #ANSWER} whose result is null rather than an empty list. */
+    public static final String NULL = "null";
+
+    /** Ends each object within a field, so that the entries of an access list stay apart. */
+    public static final String END_OF_OBJECT = ";";
+
     /** A block's data can be many megabytes long as a text; the body's own bound comes before that. */
     private static final int LONGEST_TEXT = 32_000_000;
 
     /** Thrice the messages that fit into a block of 100 million gas (facts/op-interop.md 4.5). */
     private static final int MOST_SAMPLES = 30_000;
 
-    private static final int LONGEST_COMPLAINT = 200;
+    /** Far more than is ever shown, so that a secret is not cut in half before it is removed. */
+    private static final int LONGEST_COMPLAINT = 4000;
 
     private final Set<String> wanted;
     private final List<Map<String, StringBuilder>> results = new ArrayList<>();
@@ -44,6 +51,12 @@ public final class AnswerParser extends JsonPageParser {
     /** The depth of the fields of the result that is being read; 0 between results. */
     private int result;
 
+    /** The depth of the receipt whose log is being read as a result of its own; 0 otherwise. */
+    private int receipt;
+
+    private int receiptIndex;
+    private int current;
+    private boolean isNull;
     private String id = "";
     private boolean hasResult;
     private @Nullable String error;
@@ -66,6 +79,8 @@ public final class AnswerParser extends JsonPageParser {
 
     private void beginAnswer() {
         results.clear();
+        receipt = 0;
+        isNull = false;
         result = 0;
         id = "";
         hasResult = false;
@@ -102,8 +117,14 @@ public final class AnswerParser extends JsonPageParser {
             return;
         }
         beginPart();
+        if (result != 0 && receipt == 0 && depth() == result + 2 && "logs".equals(field(result))) {
+            receipt = result;
+            receiptIndex = current;
+            result = 0;
+        }
         if (result == 0 && depth() > answers && "result".equals(field(answers)) && hasRoomFor(results.size() + 2)) {
             result = depth();
+            current = results.size();
             results.add(new LinkedHashMap<>());
         }
     }
@@ -118,7 +139,11 @@ public final class AnswerParser extends JsonPageParser {
 
     private void end() {
         if (depth() == result) {
-            result = 0;
+            result = receipt;
+            current = receiptIndex;
+            receipt = 0;
+        } else if (result != 0) {
+            readValue(END_OF_OBJECT);
         } else if (depth() == answers) {
             tell();
             answers = 0;
@@ -137,7 +162,7 @@ public final class AnswerParser extends JsonPageParser {
         } else if (result != 0) {
             String part = field(result);
             if (part != null && wanted.contains(part)) {
-                StringBuilder said = results.get(results.size() - 1).computeIfAbsent(part, name -> new StringBuilder());
+                StringBuilder said = results.get(current).computeIfAbsent(part, name -> new StringBuilder());
                 said.append(said.isEmpty() ? "" : " ").append(text);
             }
         }
@@ -149,6 +174,7 @@ public final class AnswerParser extends JsonPageParser {
             case "id" -> id = isNothing ? "" : text;
             case "result" -> {
                 hasResult = true;
+                isNull = isNothing;
                 if (!isNothing) {
                     results.add(Map.of("value", new StringBuilder(text)));
                 }
@@ -180,7 +206,7 @@ public final class AnswerParser extends JsonPageParser {
         if (error != null) {
             add(ERROR, List.of("id", id, "message", error), code);
         } else if (hasResult) {
-            add(ANSWER, List.of("id", id), results.size());
+            add(ANSWER, isNull ? List.of("id", id, NULL, "true") : List.of("id", id), results.size());
             for (Map<String, StringBuilder> each : results) {
                 List<String> labels = new ArrayList<>(List.of("id", id));
                 each.forEach((field, text) -> {

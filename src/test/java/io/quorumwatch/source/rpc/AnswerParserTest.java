@@ -61,7 +61,7 @@ class AnswerParserTest {
                  {"id": "d", "error": "rate limited"}, {"id": "e", "error": {}}, {"id": "f"}, {"id": "g", "error": null, "result": true}]
                 """))
                 .containsExactly(
-                        "answer{id=\"a\"} 0",
+                        "answer{id=\"a\",null=\"true\"} 0",
                         "answer{id=\"b\"} 0",
                         "error{id=\"c\",message=\"unknown block\"} -32000",
                         "error{id=\"d\",message=\"rate limited\"} 0",
@@ -75,7 +75,7 @@ class AnswerParserTest {
         assertThat(
                         samples(
                                 "{\"id\": \"t\", \"result\": {\"accessList\": [{\"address\": \"0x42\", \"storageKeys\": [\"0x01\", \"0x03\"]}]}}"))
-                .containsExactly("answer{id=\"t\"} 1", "result{id=\"t\",accessList=\"0x42 0x01 0x03\"} 1");
+                .containsExactly("answer{id=\"t\"} 1", "result{id=\"t\",accessList=\"0x42 0x01 0x03 ;\"} 1");
     }
 
     @Test

@@ -1,0 +1,121 @@
+package io.quorumwatch.source.rpc;
+
+import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Restores a session at start, and persists it periodically and at stop. File operations run one at a time on a worker thread. */
+public final class Checkpointer {
+
+    private static final Logger logger = LoggerFactory.getLogger(Checkpointer.class);
+    private static final long MIN_INTERVAL_SECONDS = 2;
+
+    /** Large checkpoints are written less often. */
+    private static final int BYTES_PER_SECOND = 200_000;
+
+    private static final long TIMEOUT_SECONDS = 20;
+    private static final long STOP_TIMEOUT_SECONDS = 5;
+
+    private final Vertx vertx;
+    private final RpcSession session;
+    private final Path path;
+    private final CheckpointFile file;
+    private final AgentClock clock;
+    private final Alarm next;
+    private boolean failing;
+    private boolean stopped;
+
+    public Checkpointer(Vertx vertx, RpcSession session, Path path, AgentClock clock) {
+        this.vertx = vertx;
+        this.session = session;
+        this.path = path;
+        this.clock = clock;
+        file = new CheckpointFile(path);
+        next = new Alarm(Timers.of(vertx), clock, this::save);
+    }
+
+    /** The session must not be used before this completes. Fails only if the disk does not respond. */
+    public Future<Void> start() {
+        return vertx.<Void>executeBlocking(() -> {
+                    restore();
+                    return null;
+                })
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .onSuccess(restored -> save());
+    }
+
+    private void restore() {
+
+        try {
+            byte[] stored = file.read();
+            if (stored != null) {
+                session.restore(stored);
+            }
+        } catch (IOException unreadable) {
+            Path backup = file.preserve(clock.wall());
+            logger.atError()
+                    .addKeyValue("file", path.toString())
+                    .addKeyValue("kept_as", backup.toString())
+                    .addKeyValue("error", DiskTrouble.of(unreadable))
+                    .log("checkpoint_unreadable");
+            session.checkpointLost();
+        }
+    }
+
+    private void save() {
+        Callable<byte[]> snapshot = session.checkpoint();
+        vertx.executeBlocking(() -> write(snapshot))
+                .onComplete(written -> {
+                    if (!stopped) {
+                        next.setIn(Duration.ofSeconds(Math.max(
+                                MIN_INTERVAL_SECONDS, written.succeeded() ? written.result() / BYTES_PER_SECOND : 0)));
+                    }
+                })
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .onComplete(this::report);
+    }
+
+    private int write(Callable<byte[]> snapshot) throws Exception {
+        byte[] content = snapshot.call();
+        file.write(content);
+        return content.length;
+    }
+
+    private void report(AsyncResult<Integer> written) {
+        if (written.failed() && !failing) {
+            logger.atError()
+                    .addKeyValue("file", path.toString())
+                    .addKeyValue("error", DiskTrouble.of(written.cause()))
+                    .log("checkpoint_write_failed");
+        }
+        failing = written.failed();
+        session.checkpointWritten(!failing);
+    }
+
+    /** Writes a last checkpoint and releases the file. Never fails. */
+    public Future<Void> stop() {
+        stopped = true;
+        next.cancel();
+        Callable<byte[]> snapshot = session.checkpoint();
+        return vertx.executeBlocking(() -> {
+                    try (file) {
+                        return write(snapshot);
+                    }
+                })
+                .timeout(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .onComplete(this::report)
+                .<Void>mapEmpty()
+                .otherwiseEmpty();
+    }
+}

@@ -1,0 +1,187 @@
+package io.quorumwatch.source.scrape;
+
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
+import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.rpc.Checkpointer;
+import io.quorumwatch.source.rpc.Lane;
+import io.quorumwatch.source.rpc.RpcSession;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the JSON-RPC requests of one cluster that do not fit into a scrape. Each member has one connection per {@link Lane}, and each request
+ * has its own timeout. Runs on the event loop of the cluster's scraper.
+ */
+final class RpcFollower {
+
+    private static final Logger logger = LoggerFactory.getLogger(RpcFollower.class);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
+
+    private final RpcSession session;
+    private final RpcCoordinator coordinator;
+    private final @Nullable Checkpointer checkpointer;
+    private final Duration timeout;
+    private final Connector connector;
+    private final IntakePool intakes;
+    private final Timers timers;
+    private final AgentClock clock;
+    private final Alarm dispatch;
+    private final List<LaneClient> lanes = new ArrayList<>();
+    private boolean dispatchPending;
+
+    private RpcFollower(
+            Vertx vertx,
+            RpcSession session,
+            ClusterConfig cluster,
+            LookReader reader,
+            ScrapeSettings settings,
+            AgentClock clock) {
+        this.session = session;
+        this.clock = clock;
+        coordinator = new RpcCoordinator(session, settings.keptBytes() > 0, clock);
+        Path file = session.checkpointFile();
+        checkpointer = file == null ? null : new Checkpointer(vertx, session, file, clock);
+        timeout = Collections.max(List.of(MIN_TIMEOUT, cluster.scrapeTimeout()));
+        connector = new Connector(vertx, timeout, settings);
+        intakes = new IntakePool(reader.format(), reader.wantedFamilies(), settings.keeping(0));
+        timers = Timers.of(vertx);
+        dispatch = new Alarm(timers, clock, this::dispatch);
+    }
+
+    /** Returns null if the cluster's profile needs only scrapes. */
+    static @Nullable RpcFollower of(
+            Vertx vertx, ClusterConfig cluster, LookReader reader, ScrapeSettings settings, AgentClock clock) {
+        RpcSession session = reader.rpcSession();
+        return session == null ? null : new RpcFollower(vertx, session, cluster, reader, settings, clock);
+    }
+
+    /** Restores the checkpoint. Scraping must wait for it. */
+    Future<Void> start() {
+        session.begin(clock.wall());
+        return checkpointer == null ? Future.succeededFuture() : checkpointer.start();
+    }
+
+    Future<?> stop() {
+        retain(List.of());
+        dispatch.cancel();
+        intakes.close();
+        return checkpointer == null ? connector.close() : Future.join(connector.close(), checkpointer.stop());
+    }
+
+    /** Opens a member's lanes, and returns the inquiry that its scrapes must use. */
+    Inquiry add(MemberConfig member, Target target, Inquiry scrape) {
+        for (Lane lane : Lane.values()) {
+            lanes.add(new LaneClient(member, target, lane));
+        }
+        return coordinator.limit(member.name(), scrape);
+    }
+
+    /** Closes the lanes of all other members. */
+    void retain(List<MemberConfig> members) {
+        List<LaneClient> leaving =
+                lanes.stream().filter(lane -> !members.contains(lane.member)).toList();
+        leaving.forEach(LaneClient::stop);
+        lanes.removeAll(leaving);
+    }
+
+    /** See {@link RpcCoordinator#scraped}. */
+    Look scraped(Look look) {
+        dispatchSoon();
+        return coordinator.scraped(look);
+    }
+
+    /** A response from one node can create work for any other. Deferring coalesces bursts, and lets the reader see a scrape first. */
+    private void dispatchSoon() {
+        if (!dispatchPending) {
+            dispatchPending = true;
+            dispatch.setIn(Duration.ZERO);
+        }
+    }
+
+    private void dispatch() {
+        dispatchPending = false;
+        lanes.forEach(LaneClient::send);
+    }
+
+    private final class LaneClient implements MemberClient.Listener {
+
+        private final MemberConfig member;
+        private final Lane lane;
+        private final MemberClient client;
+        private final Alarm deadline = new Alarm(timers, clock, this::expire);
+        private final Alarm pause = new Alarm(timers, clock, RpcFollower.this::dispatchSoon);
+        private @Nullable String body;
+
+        LaneClient(MemberConfig member, Target target, Lane lane) {
+            this.member = member;
+            this.lane = lane;
+            client = MemberClient.factory(connector, intakes, clock)
+                    .client(target, coordinator.limit(member.name(), previous -> previous == null ? body : null), this);
+        }
+
+        void send() {
+            String next = coordinator.next(member.name(), lane);
+            if (next != null) {
+                body = next;
+                deadline.setIn(timeout);
+                client.look(timeout, false);
+            }
+        }
+
+        private void expire() {
+            client.expire();
+            Duration left = client.timeLeft();
+            if (left != null) {
+                deadline.setIn(left);
+            }
+        }
+
+        @Override
+        public void ended(LookProgress request, @Nullable LookError error, Page page) {
+            deadline.cancel();
+            try {
+                if (error == null) {
+                    coordinator.completed(member, lane, page);
+                } else {
+                    coordinator.failed(
+                            member.name(),
+                            lane,
+                            Urls.scrub(error.reason().text(error.text()), Objects.requireNonNull(member.metrics())));
+                }
+            } catch (RuntimeException fault) {
+                logger.error("rpc_response_failed", fault);
+            }
+            Duration delay = coordinator.delay(member.name(), lane);
+            if (!delay.isZero()) {
+                pause.setIn(delay);
+            }
+            dispatchSoon();
+        }
+
+        @Override
+        public void closedUnexpectedly() {
+            // The next request reconnects.
+        }
+
+        void stop() {
+            deadline.cancel();
+            pause.cancel();
+            client.stop();
+            coordinator.remove(member.name());
+        }
+    }
+}

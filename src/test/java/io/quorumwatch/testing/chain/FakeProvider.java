@@ -1,0 +1,56 @@
+package io.quorumwatch.testing.chain;
+
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+
+/** Serves fake nodes over HTTP on loopback. Hold this object's monitor to touch a node or its chain. */
+public final class FakeProvider implements AutoCloseable {
+
+    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+
+    /** Whether the chains mine blocks in real time. */
+    public volatile boolean mining = true;
+
+    /** Returns the node's URL. */
+    public String serve(FakeNode node) {
+        return listen(request -> request.bodyHandler(body -> respond(node, body.toString(), request.response())));
+    }
+
+    /** Serves a fixed document, such as a health check, and returns its URL. */
+    public String serve(JsonObject document) {
+        return listen(request -> {
+            var unused = request.response().end(document.encode());
+        });
+    }
+
+    private String listen(Handler<HttpServerRequest> handler) {
+        HttpServer server = vertx.createHttpServer()
+                .requestHandler(handler)
+                .listen(0, "127.0.0.1")
+                .await();
+        return "http://127.0.0.1:" + server.actualPort();
+    }
+
+    private synchronized void respond(FakeNode node, String body, HttpServerResponse response) {
+        if (mining) {
+            node.chain.mineUntil(Instant.now());
+        }
+        FakeNode.Reply reply = node.handle(body, Instant.now());
+        if (reply.retryAfter() != null) {
+            response.putHeader("Retry-After", reply.retryAfter());
+        }
+        var unused = vertx.timer(node.latency.toMillis())
+                .compose(elapsed -> response.setStatusCode(reply.status()).end(reply.body()));
+    }
+
+    @Override
+    public void close() {
+        vertx.close().await();
+    }
+}
