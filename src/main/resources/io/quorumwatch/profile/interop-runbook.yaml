@@ -6,7 +6,7 @@ causes:
     data-at-risk: true
     remedy: >-
       Enable the interop filter's failsafe, pause the bridge of {member} and call the chain's maintainers.
-      GET /api/v1/clusters/{watched}/messages?status=invalid lists the transactions.
+      GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
   message-undeclared:
     summary: "The inbox contract accepted a message that the transaction did not declare."
     when: [message-undeclared]
@@ -27,8 +27,9 @@ causes:
     data-at-risk: true
     remedy: >-
       Enable the interop filter's failsafe so that no more messages are accepted, then confirm that the block is replaced.
-      GET /api/v1/clusters/{watched}/messages?status=invalid lists the transactions.
+      GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
 remedies:
+  message-invalid.recovered: "Find out how the message was accepted before you disable the failsafe."
   nodes-disagree: >-
     Compare the hash of the referenced block on the source chain's node and on an independent node before you act on the message.
     If the hashes differ, fix the source node's sync. If they match, the message is invalid: enable the interop filter's failsafe.
@@ -36,10 +37,10 @@ remedies:
     Check that the source chain's node is in sync and still has the referenced block.
     If that chain has no member, add one, or list the whole dependency set in parameters.chains.
   messages-unread: >-
-    Check queued_blocks and last_error in GET /api/v1/clusters/{watched}/messages.
+    Check queued_blocks and last_error in GET /api/v1/clusters/{cluster}/messages.
     If the queue is not shrinking, fix that error or point {member} at a faster node.
   blocks-unchecked: >-
-    Use nodes with full history; the ranges in GET /api/v1/clusters/{watched}/messages are retried automatically.
+    Use nodes with full history; the ranges in GET /api/v1/clusters/{cluster}/messages are retried automatically.
     If you have audited them another way, set parameters.acknowledged-until to the current Unix time.
   transactions-missing: "Enable the transaction index on {member}, or use a node that serves eth_getTransactionByHash."
   chain-stalled: "Compare the latest block of {member} with another node. If both have stopped, check the sequencer; otherwise check this node's sync."

@@ -18,7 +18,7 @@ causes:
     explains: [chain-unavailable]
     remedy: "Keep {member} out of the load balancer. Run `curl -s {url}` and check that storage_logs_chunks_left_to_process is falling."
 remedies:
-  chain-unavailable: "GET /api/v1/clusters/{watched}/components shows which components are not ready. A node that is missing there is unreachable."
+  chain-unavailable: "GET /api/v1/clusters/{cluster}/components shows which components are not ready. A node that is missing there is unreachable."
   component-affected: "Run `curl -s {url}` and read the details of the affected component."
   sync-behind: "Check that {member} can reach the main node, and check its Postgres and disk latency."
   component-stalled: "Search the log of {member} for the stalled component, and check what it depends on: Postgres, the disk, the L1 endpoint or the main node."

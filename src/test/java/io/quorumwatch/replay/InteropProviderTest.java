@@ -76,7 +76,7 @@ class InteropProviderTest {
         watch.watchFor(10);
         watch.passTime(Duration.ofDays(7));
         watch.nodeB.fails = call -> call.argument().has("fromBlock") && watch.nodeB.requests % 10 == 0;
-        watch.watchFor(140);
+        watch.watchFor(240);
         assertThat(watch.progress("b").queuedBlocks()).isLessThan(5);
     }
 

@@ -18,7 +18,7 @@ public final class HealthParser extends JsonPageParser {
     /** A component's detail, by the labels {@code component} and {@code detail}. */
     public static final String DETAIL = "health_detail";
 
-    /** Some thirty components register with a real node (facts/netsy-zksync.md A.1). */
+    /** A real node has about thirty components. */
     private static final int MOST_SAMPLES = 2000;
 
     private static final int LONGEST_TEXT = 1_000_000;

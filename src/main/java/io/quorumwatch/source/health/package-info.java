@@ -1,7 +1,7 @@
 /**
  * What processes say of their own health, read as if it were a metrics page.
  *
- * <p>The form is that of the health check of zksync's nodes: one status for all, one for each component, and details. Whoever answers so
+ * <p>A report has one status for all, one for each component, and details. Whoever answers so
  * can be watched; this agent's own {@code /health} does, too.
  */
 @NullMarked

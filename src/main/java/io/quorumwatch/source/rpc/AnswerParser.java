@@ -36,7 +36,7 @@ public final class AnswerParser extends JsonPageParser {
     /** A block's data can be many megabytes long as a text; the body's own bound comes before that. */
     private static final int LONGEST_TEXT = 32_000_000;
 
-    /** Thrice the messages that fit into a block of 100 million gas (facts/op-interop.md 4.5). */
+    /** Three times the logs in a block of 100 million gas, at about 10,000 gas each. */
     private static final int MOST_SAMPLES = 30_000;
 
     /** Far more than is ever shown, so that a secret is not cut in half before it is removed. */
