@@ -37,7 +37,9 @@ public enum UnknownReason implements Word {
     /** It needs a leader, and there is not exactly one; the leader's conditions speak for it. */
     NO_SINGLE_LEADER(false),
     /** The member has not committed anything since it started, so nothing can be compared. */
-    NO_COMMIT_YET(false);
+    NO_COMMIT_YET(false),
+    /** The agent is still reading the member's history. The component is {@code affected} for as long as that takes. */
+    BACKFILLING(true);
 
     private static final Set<String> HARMLESS = words(each -> !each.countsAgainstHealth());
     private static final Set<String> HANDING_OVER = words(UnknownReason::handsOver);

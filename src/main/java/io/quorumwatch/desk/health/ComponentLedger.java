@@ -4,6 +4,7 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.TopicTable;
+import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.time.Instants;
@@ -177,7 +178,8 @@ final class ComponentLedger implements Component {
                 holdsUntil = Instants.earlier(holdsUntil, ageing.nextAfter(now));
                 boolean secondary = elsewhere || !policy.isPrimary(judged.condition());
                 HealthStatus stage = secondary ? Aggregate.atMostAffected(ageing.at(now)) : ageing.at(now);
-                worst = worst.worse(Standing.blindTo(judged, stage));
+                boolean backfilling = judged.verdict().reason().equals(UnknownReason.BACKFILLING.word());
+                worst = worst.worse(Standing.blindTo(judged, backfilling ? HealthStatus.AFFECTED : stage));
             }
         }
         return everLooked || worst.status() != HealthStatus.READY ? worst : Standing.UNHEARD;
