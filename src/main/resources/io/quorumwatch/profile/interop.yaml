@@ -38,6 +38,14 @@ limits:
   # One unreachable node of two is that node's problem, not the agent's.
   blind-share: 0.5
 conditions:
+  message-invalid:
+    availability: not_ready
+    summary: "{member} executed an invalid cross-chain message"
+    description: "The message failed validation on two separate fetches. The chain must replace the block that contains it."
+  cross-safety-violated:
+    availability: not_ready
+    summary: "{member} marked a block with an invalid message as safe"
+    description: "The block should have been replaced. This is a consensus failure, and bridged funds are at risk."
   message-undeclared:
     availability: not_ready
     summary: "{member} executed a message that is missing from its transaction's access list"
@@ -53,20 +61,6 @@ rules:
     above: 0
     summary: "{member} does not return its latest block"
     description: "The node responds to JSON-RPC calls with errors, so its chain is not being checked."
-  message-invalid:
-    value: messages-invalid
-    above: 0
-    keep-firing: true
-    availability: not_ready
-    summary: "{member} executed an invalid cross-chain message"
-    description: "The message failed validation on two separate fetches. The chain must replace the block that contains it."
-  cross-safety-violated:
-    value: messages-invalid-safe
-    above: 0
-    keep-firing: true
-    availability: not_ready
-    summary: "{member} marked a block with an invalid message as safe"
-    description: "The block should have been replaced. This is a consensus failure, and bridged funds are at risk."
   finality-violated:
     value: finality-broken
     above: 0

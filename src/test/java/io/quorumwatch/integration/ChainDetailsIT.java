@@ -70,6 +70,7 @@ class ChainDetailsIT {
                         .forEach((status, count) -> assertThat(metrics.value(
                                         "quorumwatch_messages_total",
                                         Map.of("chain", "901", "source_chain", "901", "status", status)))
+                                .as(() -> http.get(MESSAGES + "?limit=1").body())
                                 .isEqualTo(count));
                 assertThat(metrics.value(
                                 "quorumwatch_messages_total", Map.of("source_chain", "other", "status", "unwatched")))

@@ -81,6 +81,20 @@ class InteropProviderTest {
     }
 
     @Test
+    void aYoungChainIsReadFromItsGenesis() {
+        FakeChain young = new FakeChain(902, watch.wall().minusSeconds(600));
+        CrossChainMessage sent = young.send("ten");
+        List<String> valid = Stream.generate(() -> young.execute(sent)).limit(5).toList();
+        young.mineUntil(watch.wall());
+        watch.nodeB.chain = young;
+        watch.nodeB.batchLimit = 3;
+        watch.watchFor(10);
+        assertThat(watch.transactions(MessageStatus.VALID))
+                .as("%s", watch.progress("b"))
+                .isEqualTo(valid);
+    }
+
+    @Test
     void reversedResponsesCostNoExtraCalls() {
         watch.nodeB.reversed = true;
         watch.watchFor(60);

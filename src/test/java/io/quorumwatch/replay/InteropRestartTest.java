@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.ChainProgress;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MessageStatus;
-import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.testing.chain.FakeNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -70,7 +69,7 @@ class InteropRestartTest {
         watch.agentRestarts();
         watch.watchFor(16);
         assertThat(watch.progress("b").queuedBlocks()).isGreaterThan(80_000);
-        assertThat(watch.verdict("message-invalid", "b").state()).isEqualTo(VerdictState.UNKNOWN);
+        assertThat(watch.verdict("message-invalid", "b").reason()).isEqualTo("backfilling");
         watch.agentRestarts();
         watch.watchFor(180);
         assertThat(watch.transactions(MessageStatus.INVALID)).containsExactly(forged);

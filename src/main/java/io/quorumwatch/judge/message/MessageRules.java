@@ -13,10 +13,15 @@ import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.Rules;
 import io.quorumwatch.judge.SignalPart;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 
 /** The message conditions for which a missing input has a meaning of its own. The others are rules in the profile. */
 public final class MessageRules implements Rules {
+
+    private static final List<SignalPart> INVALID = List.of(
+            new SignalPart(Condition.MESSAGE_INVALID, Signal.MESSAGES_INVALID),
+            new SignalPart(Condition.CROSS_SAFETY_VIOLATED, Signal.MESSAGES_INVALID_SAFE));
 
     private static final SignalPart UNDECLARED =
             new SignalPart(Condition.MESSAGE_UNDECLARED, Signal.MESSAGES_UNDECLARED);
@@ -62,7 +67,10 @@ public final class MessageRules implements Rules {
         for (MemberView member : view.members()) {
             // A chain goes on while the node is gone that tells of it, and so does what is wrong with it.
             UnknownReason hidden = member.looked() ? UnknownReason.MEMBER_HIDDEN : UnknownReason.NOT_LOOKED_YET;
-            UnknownReason missing = member.signals().get("transactions-missing") > 0 ? UnknownReason.NO_SIGNAL : hidden;
+            UnknownReason unscanned = member.signals().has(Signal.MESSAGES_OPEN) ? UnknownReason.BACKFILLING : hidden;
+            INVALID.forEach(part -> part.assess(now, plan, member, hidden, unscanned, findings));
+            UnknownReason missing =
+                    member.signals().get("transactions-missing") > 0 ? UnknownReason.NO_SIGNAL : unscanned;
             UNDECLARED.assess(now, plan, member, hidden, missing, findings);
             assessUnread(now, member, findings);
         }
