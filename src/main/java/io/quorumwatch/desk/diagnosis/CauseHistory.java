@@ -219,15 +219,8 @@ final class CauseHistory {
         return candidate.is(Cause.MEMBER_STOPPED) || candidate.is(Cause.MEMBER_RESTARTED);
     }
 
-    /** Orders past causes: they keep their last order, except that a brief one, such as the stop of a repair, goes behind a long one. */
     Comparator<EstablishedCause> pastOrder() {
-        Duration half = established.values().stream()
-                .map(EstablishedCause::ledFor)
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO)
-                .dividedBy(2);
-        return Comparator.comparing((EstablishedCause cause) -> cause.ledFor().compareTo(half) < 0)
-                .thenComparingInt(EstablishedCause::rank);
+        return EstablishedCause.rootFirst(established.values());
     }
 
     /** The causes for the resolved incident, the root cause of its most severe condition first. */

@@ -2,12 +2,15 @@ package io.quorumwatch.desk.diagnosis;
 
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.desk.diagnosis.Candidate.Status;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.MissingEdges;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +25,10 @@ final class EstablishedCause {
     private Candidate best;
     private int weight = -1;
     private int rank;
+
+    /** How long it was the best explanation of a firing condition. */
     private Duration ledFor;
+
     private @Nullable Instant leadingAt;
     private @Nullable Instant recoveredAt;
 
@@ -94,6 +100,29 @@ final class EstablishedCause {
                 best.reach());
     }
 
+    /**
+     * Orders past causes. They keep their last order, except that a stage of a restart goes behind the stop before it, and a brief cause,
+     * such as the stop during a repair, goes behind a long one.
+     */
+    static Comparator<EstablishedCause> rootFirst(Collection<EstablishedCause> all) {
+        Duration half = all.stream()
+                .map(cause -> cause.ledFor)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO)
+                .dividedBy(2);
+        return Comparator.comparing((EstablishedCause cause) -> all.stream().anyMatch(cause::beganWithRecoveryFrom))
+                .thenComparing(cause -> cause.ledFor.compareTo(half) < 0)
+                .thenComparingInt(EstablishedCause::rank);
+    }
+
+    private boolean beganWithRecoveryFrom(EstablishedCause stop) {
+        return stop.best.is(Cause.MEMBER_STOPPED)
+                && stop.best.id().isOnSameMember(best.id())
+                && stop.foundAt.isBefore(foundAt)
+                && stop.recoveredAt != null
+                && foundAt.isBefore(stop.recoveredAt.plus(Timing.SOON));
+    }
+
     boolean endedWithin(Duration period) {
         return !restored && recoveredAt != null && recoveredAt.isBefore(foundAt.plus(period));
     }
@@ -132,10 +161,5 @@ final class EstablishedCause {
     /** Its position in the last review. */
     int rank() {
         return rank;
-    }
-
-    /** How long it was the best explanation of a firing condition. */
-    Duration ledFor() {
-        return ledFor;
     }
 }

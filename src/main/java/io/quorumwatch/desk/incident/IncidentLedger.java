@@ -15,6 +15,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.blindspot.BlindSpot;
 import io.quorumwatch.desk.blindspot.BlindSpots;
+import io.quorumwatch.desk.diagnosis.Cause;
 import io.quorumwatch.desk.diagnosis.CauseFinder;
 import io.quorumwatch.desk.diagnosis.PlannedWork;
 import io.quorumwatch.desk.evidence.CaseFile;
@@ -216,8 +217,9 @@ public final class IncidentLedger {
     private boolean awaitsRound(Incident before, Instant now) {
         Verdict stall = file.verdicts().of(Condition.ROUND_STALL, null);
         RoundFigures rounds = stall == null ? null : RoundFigures.of(stall.evidence());
-        boolean mayStall =
-                before.causes().stream().anyMatch(cause -> finder.explains(cause, Condition.ROUND_STALL.key()));
+        boolean mayStall = before.causes().stream()
+                .anyMatch(cause -> finder.explains(cause, Condition.ROUND_STALL.key())
+                        || cause.cause().equals(Cause.WATCHER_CUT_OFF));
         if (rounds == null || !mayStall) {
             return false;
         }

@@ -105,7 +105,11 @@ remedies:
   member-frozen.unconfirmed: "{process-state}. Do not restart it while its peers still have {term:links} to it."
   member-never-joined.absent: Start {member} on {host}.
   member-never-joined.silent: "{process-state}. If it is not running, start {member}."
-  split-at-start.rivals: Wait one minute for one {term:leader} to step down. If none does, restart {detail.leader} (SIGTERM).
+  split-at-start.rivals:
+    - if: [leader-multiple]
+      backup: Wait one minute for one {term:leader} to step down. If none does, save the logs and data of both sides.
+      destructive: Then restart {detail.leader} (SIGTERM). Entries that only its side committed are lost.
+    - Check that one {term:leader} steps down within a minute.
   split-at-start.stuck: Restart the members one at a time. The {term:cluster} started split and has not recovered.
   member-starved.hidden: >-
     Run `curl -m 5 {url}` on {host}. If it responds at once, a firewall or route is blocking the agent. Otherwise check whether {member}

@@ -150,4 +150,14 @@ class RootCauseTest {
         committee.answers(all).signal(Signal.GROUP_ACTIVITY, activity, all);
         assertThat(after(5).firstCause().cause()).isEqualTo(cause);
     }
+
+    @Test
+    void troubleWhileAMemberComesBackRanksBehindItsStop() {
+        committee.refuses("m2").bonds(1, "m1", "m3").passes(5).firesFor("m2", "member-down");
+        assertThat(after(10).firstCause().cause()).isEqualTo(Cause.MEMBER_STOPPED);
+        committee.restarts("m2").bonds(2, "m1", "m3").calms("member-down", "m2").firesFor("m2", "fsync-slow");
+        assertThat(after(60).firstCause().cause()).isEqualTo("disk-slow");
+        committee.calms("fsync-slow", "m2");
+        assertThat(after(1).causes()).extracting(RankedCause::cause).containsExactly(Cause.MEMBER_STOPPED, "disk-slow");
+    }
 }
