@@ -6,6 +6,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.time.AgentClock;
@@ -94,7 +95,7 @@ public abstract class ConcernWatcher extends VerticleBase {
     public final Future<?> start() {
         Timers timers = Timers.of(vertx);
         alarm = new Alarm(timers, clock, this::ring);
-        heartbeat = new PollLoop(timers, clock, HEARTBEAT_STEP, this::beat);
+        heartbeat = new PollLoop(timers, clock, HEARTBEAT_STEP, tick -> beat());
         heartbeat.start(PollLoop.phaseOf(getClass().getSimpleName(), HEARTBEAT_STEP));
         doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, message -> doubt(message.body()));
         return change(initialPlans);
@@ -274,14 +275,18 @@ public abstract class ConcernWatcher extends VerticleBase {
         }
     }
 
-    private void beat() {
+    /** The next heartbeats wait until these were delivered, so that an overloaded agent does not queue them without bound. */
+    private Future<Void> beat() {
+        boolean published = false;
         long nanos = clock.nanos();
         Instant now = now();
         for (JudgedCluster watched : clusters.values()) {
             if (watched.takeBeat(nanos)) {
                 say(watched, watched.judge().heartbeat(now), now);
+                published = true;
             }
         }
+        return published ? VertxInternals.eventLoopsDrained(vertx) : Future.succeededFuture();
     }
 
     private void doubt(AgentDoubt doubt) {
