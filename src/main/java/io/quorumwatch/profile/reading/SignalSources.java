@@ -125,7 +125,9 @@ final class SignalSources {
         double least = Double.POSITIVE_INFINITY;
         for (String family : source.families()) {
             for (Sample sample : page.samples(family)) {
-                if (isMeant(sample, source, group)) {
+                // Large families are mostly zeros, which cannot change a sum.
+                boolean neutral = matching > 0 && sample.value() == 0 && source.how() == How.SUM;
+                if (!neutral && isMeant(sample, source, group)) {
                     matching++;
                     up += sample.value() > 0 ? 1 : 0;
                     sum += sample.value();

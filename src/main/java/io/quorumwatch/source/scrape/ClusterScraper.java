@@ -29,6 +29,9 @@ final class ClusterScraper extends VerticleBase {
      */
     private static final Duration STEP = Duration.ofMillis(10);
 
+    /** A shorter backlog never skips a scrape, however short the interval. */
+    private static final long MIN_BACKLOG_MILLIS = 500;
+
     private ClusterConfig cluster;
     private ReadingOutlet outlet;
     private @Nullable RpcFollower follower;
@@ -152,6 +155,10 @@ final class ClusterScraper extends VerticleBase {
 
     /** Only begins the looks: if it waited for them, the slowest member would delay the others' next tick. */
     private Future<?> tick(PollLoop.Tick tick) {
+        if (outlet.observer().backlog().toMillis()
+                > Math.max(MIN_BACKLOG_MILLIS, cluster.pollEvery().toMillis() / 2)) {
+            return Future.succeededFuture();
+        }
         members.forEach(WatchedMember::look);
         watchDeadlines();
         return Future.succeededFuture();

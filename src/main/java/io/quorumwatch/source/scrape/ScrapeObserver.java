@@ -16,4 +16,9 @@ public interface ScrapeObserver {
      * @param took from asking until the answer was complete or given up
      */
     void looked(Look look, long bytes, Duration took);
+
+    /** How far the consumers of readings are behind. Scheduled scrapes are skipped while that is too far. */
+    default Duration backlog() {
+        return Duration.ZERO;
+    }
 }
