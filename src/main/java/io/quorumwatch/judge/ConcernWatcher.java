@@ -24,9 +24,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,9 @@ public abstract class ConcernWatcher extends VerticleBase {
 
     /** How late a heartbeat may be. */
     private static final Duration HEARTBEAT_STEP = Duration.ofMillis(100);
+
+    /** Clusters evaluated before other work gets its turn on the event loop. */
+    private static final int BATCH_SIZE = 32;
 
     private final AgentClock clock;
     private final PauseDetector ownPause = new PauseDetector(HEARTBEAT_STEP);
@@ -264,6 +269,7 @@ public abstract class ConcernWatcher extends VerticleBase {
         armedFor = Instant.MAX;
         for (JudgedCluster watched : deadlines.stream()
                 .takeWhile(each -> !each.queuedFor().isAfter(now))
+                .limit(BATCH_SIZE)
                 .toList()) {
             if (!watched.next().isAfter(now)) {
                 say(watched, watched.judge().judge(now), now);
@@ -275,26 +281,36 @@ public abstract class ConcernWatcher extends VerticleBase {
         }
     }
 
-    /** The next heartbeats wait until these were delivered, so that an overloaded agent does not queue them without bound. */
     private Future<Void> beat() {
-        boolean published = false;
         long nanos = clock.nanos();
-        Instant now = now();
-        for (JudgedCluster watched : clusters.values()) {
-            if (watched.takeBeat(nanos)) {
-                say(watched, watched.judge().heartbeat(now), now);
-                published = true;
-            }
-        }
-        return published ? VertxInternals.eventLoopsDrained(vertx) : Future.succeededFuture();
+        return evaluateInBatches(
+                clusters.values().stream()
+                        .filter(watched -> watched.takeBeat(nanos))
+                        .toList()
+                        .iterator(),
+                ConcernJudge::heartbeat);
     }
 
     private void doubt(AgentDoubt doubt) {
+        var unusedTime = now();
+        clusters.values().forEach(watched -> watched.judge().doubt(doubt));
+        var unused = evaluateInBatches(List.copyOf(clusters.values()).iterator(), ConcernJudge::judge);
+    }
+
+    /** Each batch waits until the previous one was delivered, so that an overloaded agent does not queue verdicts without bound. */
+    private Future<Void> evaluateInBatches(
+            Iterator<JudgedCluster> due, BiFunction<ConcernJudge, Instant, List<Verdict>> evaluation) {
         Instant now = now();
-        for (JudgedCluster watched : clusters.values()) {
-            watched.judge().doubt(doubt);
-            say(watched, watched.judge().judge(now), now);
+        if (!due.hasNext()) {
+            return Future.succeededFuture();
         }
+        for (int i = 0; i < BATCH_SIZE && due.hasNext(); i++) {
+            JudgedCluster watched = due.next();
+            if (watched.equals(clusters.get(watched.plan().watched()))) {
+                say(watched, evaluation.apply(watched.judge(), now), now);
+            }
+        }
+        return VertxInternals.eventLoopsDrained(vertx).compose(delivered -> evaluateInBatches(due, evaluation));
     }
 
     private void say(JudgedCluster watched, List<Verdict> verdicts, Instant now) {
