@@ -11,8 +11,8 @@ package io.quorumwatch.source.exposition;
  */
 public record ExpositionLimits(int lineBytes, int labels, int samples, int rememberedBytes) {
 
-    /** Generous to every real exporter: 64 KiB lines, 64 labels, 50,000 samples, 512 KiB remembered. */
-    public static final ExpositionLimits DEFAULT = new ExpositionLimits(64 * 1024, 64, 50_000, 512 * 1024);
+    /** Generous to every real exporter: 64 KiB lines, 64 labels, 50,000 samples, 2 MiB remembered. */
+    public static final ExpositionLimits DEFAULT = new ExpositionLimits(64 * 1024, 64, 50_000, 2 * 1024 * 1024);
 
     public ExpositionLimits {
         if (lineBytes < 1 || labels < 0 || samples < 0 || rememberedBytes < 0) {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Unwanted lines that an earlier page had too are not even searched for their ends, see {@link PageComparison}.
  *
- * <p>Not safe for use by several threads at a time. Holds at most a line, the page's wanted samples, what
- * {@link ExpositionLimits#rememberedBytes} allows, and, together with the parsers {@link #forAnotherMember}, the unwanted lines of one
+ * <p>Not safe for use by several threads at a time. Holds at most a line, the page's wanted samples and, together
+ * with the parsers {@link #forAnotherMember}, what {@link ExpositionLimits#rememberedBytes} allows and the unwanted lines of one
  * page, 256 KiB at most.
  */
 public final class ExpositionParser implements PageParser {
@@ -31,6 +31,7 @@ public final class ExpositionParser implements PageParser {
 
     private final WantedNames wanted;
     private final EarlierPages earlier;
+    private final SeriesMemory memory;
     private final ExpositionLimits limits;
     private final PageTally tally;
     private final LineSkipper skipper;
@@ -38,35 +39,57 @@ public final class ExpositionParser implements PageParser {
     private final LineBuffer begun = new LineBuffer();
     private @Nullable ScrapeFailure failure;
     private boolean finished;
+    private Series position;
 
     /** Reads the samples of these families, among them those with the suffixes of histograms, summaries, counters and infos. */
     public ExpositionParser(Set<String> wantedFamilies, ExpositionLimits limits) {
-        this(new WantedNames(wantedFamilies, false), new EarlierPages(), limits, null);
+        this(
+                new WantedNames(wantedFamilies, false),
+                new EarlierPages(),
+                new SeriesMemory(limits.rememberedBytes()),
+                limits,
+                null);
     }
 
     private ExpositionParser(
-            WantedNames wanted, EarlierPages earlier, ExpositionLimits limits, @Nullable MalformedListener listener) {
+            WantedNames wanted,
+            EarlierPages earlier,
+            SeriesMemory memory,
+            ExpositionLimits limits,
+            @Nullable MalformedListener listener) {
         this.wanted = wanted;
         this.earlier = earlier;
+        this.memory = memory;
+        position = memory.position();
         this.limits = limits;
         tally = new PageTally(listener);
         skipper = new LineSkipper(wanted, limits.lineBytes(), tally, earlier);
-        reader = new LineReader(wanted, limits, tally);
+        reader = new LineReader(wanted, limits, tally, memory);
     }
 
     /** Reads every sample, and so validates every line. */
     public static ExpositionParser forEverything(ExpositionLimits limits) {
-        return new ExpositionParser(new WantedNames(Set.of(), true), new EarlierPages(), limits, null);
+        return new ExpositionParser(
+                new WantedNames(Set.of(), true),
+                new EarlierPages(),
+                new SeriesMemory(limits.rememberedBytes()),
+                limits,
+                null);
     }
 
     /** Reads every sample and tells the listener of every line that is left out. */
     public static ExpositionParser forEverything(ExpositionLimits limits, MalformedListener listener) {
-        return new ExpositionParser(new WantedNames(Set.of(), true), new EarlierPages(), limits, listener);
+        return new ExpositionParser(
+                new WantedNames(Set.of(), true),
+                new EarlierPages(),
+                new SeriesMemory(limits.rememberedBytes()),
+                limits,
+                listener);
     }
 
     /** A parser of another member's pages that wants the same, for use on the same thread: the two share what they know of pages. */
     public ExpositionParser forAnotherMember() {
-        return new ExpositionParser(wanted, earlier, limits, null);
+        return new ExpositionParser(wanted, earlier, memory, limits, null);
     }
 
     /** Begins a page of which nothing is declared. What was not finished is dropped. */
@@ -83,7 +106,9 @@ public final class ExpositionParser implements PageParser {
     /** Begins a page that its {@code Content-Type} declares to be of this format. What was not finished is dropped. */
     public void reset(ExpositionFormat declared) {
         boolean whole = finished && failure == null;
+        memory.resume(position);
         reader.nextPage(whole, declared);
+        position = memory.position();
         skipper.nextPage(whole);
         tally.clear();
         begun.clear();
@@ -106,10 +131,11 @@ public final class ExpositionParser implements PageParser {
         }
         Objects.checkFromToIndex(from, to, bytes.length);
         tally.addBytes(to - from);
+        memory.resume(position);
         int at = from;
         while (at < to && failure == null) {
             if (begun.length() == 0 && reader.trustsPage()) {
-                at = skipper.skip(bytes, at, to);
+                at = skipper.skip(bytes, reader.readZeros(bytes, at, to), to);
             }
             int end = LineEnds.next(bytes, at, to);
             if (end - at > limits.lineBytes() - begun.length()) {
@@ -124,6 +150,7 @@ public final class ExpositionParser implements PageParser {
             }
             at = end + 1;
         }
+        position = memory.position();
         return failure;
     }
 
@@ -134,7 +161,9 @@ public final class ExpositionParser implements PageParser {
             throw new IllegalStateException("the page is finished already");
         }
         if (failure == null && begun.length() > 0) {
+            memory.resume(position);
             readBegun();
+            position = memory.position();
         }
         if (failure == null && !tally.isExposition()) {
             failure = ScrapeFailure.BAD_BODY;

@@ -22,11 +22,11 @@ final class LineReader {
     private boolean ended;
     private boolean tooMany;
 
-    LineReader(WantedNames wanted, ExpositionLimits limits, PageTally tally) {
+    LineReader(WantedNames wanted, ExpositionLimits limits, PageTally tally, SeriesMemory memory) {
         this.wanted = wanted;
         this.tally = tally;
         mostSamples = limits.samples();
-        memory = new SeriesMemory(limits.rememberedBytes());
+        this.memory = memory;
         head = new HeadScanner(limits.labels());
         tail = new TailReader(limits.labels());
     }
@@ -52,6 +52,25 @@ final class LineReader {
     /** The wanted samples of the page up to here. The list is used again for the next page: copy it. */
     List<Sample> samples() {
         return samples.finished();
+    }
+
+    /** Reads a run of expected series whose value is 0, as most of a large family are. Returns where the first other line begins. */
+    int readZeros(byte[] bytes, int from, int to) {
+        int at = from;
+        int before = samples.size();
+        for (Series next = memory.position().follower;
+                next != null && samples.size() < mostSamples;
+                next = next.follower) {
+            int end = next.endOfZeroLine(bytes, at, to);
+            if (end < 0) {
+                break;
+            }
+            memory.saw(next);
+            samples.add(next.zero);
+            at = end;
+        }
+        tally.skipped(samples.size() - before, samples.size() - before);
+        return at;
     }
 
     /** Reads the line, its newline left out. */

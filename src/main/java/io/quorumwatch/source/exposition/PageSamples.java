@@ -47,6 +47,10 @@ final class PageSamples {
         samples.add(new Sample(name, labels, tail.value(), timestamp));
     }
 
+    void add(Sample withoutTimestamp) {
+        samples.add(withoutTimestamp);
+    }
+
     int size() {
         return samples.size();
     }

@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 final class Series {
 
     /** What a series costs on the heap besides its bytes and its strings, which have about as many bytes again. */
-    private static final int FIXED_COST = 200;
+    private static final int FIXED_COST = 240;
 
     final byte[] head;
     final int hash;
     final String name;
     final Labels labels;
+    final Sample zero;
 
     /** Where the values of the labels begin and end in the head, without their quotes. */
     private final int[] values;
@@ -36,6 +37,18 @@ final class Series {
         this.name = name;
         this.labels = labels;
         this.values = values;
+        zero = new Sample(name, labels, 0, Sample.NO_TIMESTAMP);
+    }
+
+    /** If the line at {@code from} is exactly this series with the value 0, returns where the next line begins; otherwise -1. */
+    int endOfZeroLine(byte[] bytes, int from, int to) {
+        int value = from + head.length;
+        return value + 1 < to
+                        && bytes[value] == '0'
+                        && bytes[value + 1] == '\n'
+                        && Arrays.equals(head, 0, head.length, bytes, from, value)
+                ? value + 2
+                : -1;
     }
 
     int valueFrom(int label) {

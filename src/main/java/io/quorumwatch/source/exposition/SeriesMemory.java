@@ -84,10 +84,22 @@ final class SeriesMemory {
         return bytes + series.cost() <= mostBytes;
     }
 
-    private void saw(Series series) {
+    void saw(Series series) {
         series.page = page;
-        last.follower = series;
+        // An unconditional write would make the garbage collector rescan every series after every scrape.
+        if (last.follower != series) {
+            last.follower = series;
+        }
         last = series;
+    }
+
+    /** The series that was read last. Parsers that share this memory save it after each chunk. */
+    Series position() {
+        return last;
+    }
+
+    void resume(Series position) {
+        last = position;
     }
 
     /** Begins another page. One that was not whole does not count. */

@@ -5,13 +5,17 @@ import static io.quorumwatch.source.exposition.Reading.everything;
 import static io.quorumwatch.source.exposition.Reading.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a parser keeps from page to page must save work and never change an answer. */
 class SeriesMemoryTest {
@@ -201,5 +205,49 @@ class SeriesMemoryTest {
         List<Sample> samples = read(parser, bytes(page)).page().samples();
         assertThat(samples).hasSize(1);
         return samples.get(0);
+    }
+
+    @Test
+    void interleavedParsersShareSeriesAndKeepTheirOwnSamples() {
+        ExpositionParser first = new ExpositionParser(Set.of("m"), ExpositionLimits.DEFAULT);
+        ExpositionParser second = first.forAnotherMember();
+        byte[] one = "m{a=\"x\"} 1\nm{a=\"y\"} 2\n".getBytes(StandardCharsets.UTF_8);
+        byte[] two = "m{a=\"x\"} 3\nm{a=\"z\"} 4\n".getBytes(StandardCharsets.UTF_8);
+        for (int split = 0; split <= one.length; split++) {
+            first.reset();
+            second.reset();
+            assertThat(first.accept(one, 0, split)).isNull();
+            assertThat(second.accept(two, 0, two.length)).isNull();
+            assertThat(first.accept(one, split, one.length)).isNull();
+
+            List<Sample> ofFirst = first.finish().page().samples();
+            List<Sample> ofSecond = second.finish().page().samples();
+            assertThat(ofFirst)
+                    .extracting(sample -> sample.labels().get("a") + sample.value())
+                    .containsExactly("x1.0", "y2.0");
+            assertThat(ofSecond)
+                    .extracting(sample -> sample.labels().get("a") + sample.value())
+                    .containsExactly("x3.0", "z4.0");
+            assertThat(ofFirst.get(0).labels()).isSameAs(ofSecond.get(0).labels());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "0.5", "0 17", "00", "10", "0x", "0\r", "-0", ""})
+    void aCachedZeroGivesTheSameResultAsAFreshParser(String value) {
+        ExpositionParser warm = new ExpositionParser(Set.of("m"), ExpositionLimits.DEFAULT);
+        String before = "m 1\nm{a=\"x\"} 0\nm{a=\"y\"} ";
+        assertThat(parseWhole(warm, before + "0\nm{a=\"z\"} 0\n").failure()).isNull();
+        String next = before + value + "\nm{a=\"z\"} 0\n";
+
+        assertThat(parseWhole(warm, next))
+                .isEqualTo(parseWhole(new ExpositionParser(Set.of("m"), ExpositionLimits.DEFAULT), next));
+    }
+
+    private static PageResult parseWhole(ExpositionParser parser, String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        parser.reset();
+        assertThat(parser.accept(bytes, 0, bytes.length)).isNull();
+        return parser.finish();
     }
 }
