@@ -4,6 +4,7 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.desk.health.HealthAggregator;
 import io.quorumwatch.face.metrics.MetricsBinder;
+import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.source.discovery.DiscoveryFailure;
 import io.quorumwatch.source.logs.LogTally;
 import io.quorumwatch.source.scrape.Look;
@@ -42,6 +43,7 @@ public final class AgentPulse extends VerticleBase implements ScrapeObserver {
     private final HealthAggregator health;
     private final MetricsBinder metrics;
     private final Map<String, LongAdder> bytes = new ConcurrentHashMap<>();
+    private final EventLoopBacklog backlog;
     private final LastLooks looks = new LastLooks();
     private @Nullable PollLoop loop;
     private volatile boolean toldOfDiscovery;
@@ -52,6 +54,12 @@ public final class AgentPulse extends VerticleBase implements ScrapeObserver {
         this.logs = logs;
         this.health = health;
         this.metrics = metrics;
+        backlog = new EventLoopBacklog(() -> VertxInternals.eventLoopsDrained(vertx), clock);
+    }
+
+    @Override
+    public Duration backlog() {
+        return backlog.sample();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorumwatch.internal;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
+import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -16,6 +17,7 @@ import io.vertx.core.internal.http.HttpServerRequestInternal;
 import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import io.vertx.core.internal.http.WebSocketInternal;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,20 @@ public final class VertxInternals {
         return (int) StreamSupport.stream(
                         ((VertxInternal) vertx).nettyEventLoopGroup().spliterator(), false)
                 .count();
+    }
+
+    /**
+     * Completes on the current context once every event loop has run the tasks that are queued now. The event bus has no backpressure, so
+     * a periodic publisher waits for this before it publishes more.
+     */
+    public static Future<Void> eventLoopsDrained(Vertx vertx) {
+        List<Future<Void>> markers = new ArrayList<>();
+        for (EventExecutor loop : ((VertxInternal) vertx).nettyEventLoopGroup()) {
+            Promise<Void> reached = contextPromise(vertx);
+            loop.execute(reached::complete);
+            markers.add(reached.future());
+        }
+        return Future.all(markers).mapEmpty();
     }
 
     /** Returns the position of Vert.x in the pipeline of a client connection, or null if the connection has no pipeline. */

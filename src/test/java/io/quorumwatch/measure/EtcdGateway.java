@@ -13,7 +13,6 @@ record EtcdGateway(int cluster, int place) {
                 "header",
                 JsonObject.of("cluster_id", id(0), "member_id", id(place), "revision", "1", "raft_term", "2"));
         switch (String.valueOf(request.path())) {
-            case "/version" -> body.clear().put("etcdserver", "3.5.0").put("etcdcluster", "3.5.0");
             case "/health" -> body.clear().put("health", "true");
             case "/v3/maintenance/alarm" -> {}
             case "/v3/maintenance/status" ->

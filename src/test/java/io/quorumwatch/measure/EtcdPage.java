@@ -29,7 +29,8 @@ final class EtcdPage {
             + "|(?<=^process_cpu_seconds_total )\\S+$";
 
     /** What differs from member to member and means nothing to a watcher: one sample in fourteen. */
-    private static final Pattern OWN = Pattern.compile("(?m)^((?:go|os|etcd_debugging)_.* (?![01]$)\\S*)(\\d)$");
+    private static final Pattern OWN =
+            Pattern.compile("(?m)^((?:go|os|etcd_debugging(?!_mvcc_\\w+_revision))_.* (?![01]$)\\S*)(\\d)$");
 
     /** So many members in turn differ in what is {@link #OWN}. */
     private static final int VARIANTS = 4;

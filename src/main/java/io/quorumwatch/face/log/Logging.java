@@ -97,6 +97,8 @@ public final class Logging implements AutoCloseable {
         // It warns of each message that was on its way to somebody who has just stopped listening: with each reload
         // some are.
         context.getLogger("io.vertx.core.eventbus.impl.MessageConsumerImpl").setLevel(Level.ERROR);
+        // vertx-micrometer-metrics registers its gauges again on every use, which Micrometer warns about.
+        context.getLogger("io.micrometer.core.instrument.MeterRegistry").setLevel(Level.ERROR);
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.WARN);
         return root;
