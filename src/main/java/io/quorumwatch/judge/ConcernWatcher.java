@@ -9,6 +9,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ClusterStates;
+import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Instants;
@@ -98,6 +99,7 @@ public abstract class ConcernWatcher extends VerticleBase {
 
     @Override
     public final Future<?> start() {
+        VerdictBatches.register(vertx.eventBus());
         Timers timers = Timers.of(vertx);
         alarm = new Alarm(timers, clock, this::ring);
         heartbeat = new PollLoop(timers, clock, HEARTBEAT_STEP, tick -> beat());
@@ -314,9 +316,7 @@ public abstract class ConcernWatcher extends VerticleBase {
     }
 
     private void say(JudgedCluster watched, List<Verdict> verdicts, Instant now) {
-        for (Verdict verdict : verdicts) {
-            vertx.eventBus().publish(watched.verdicts(), verdict);
-        }
+        VerdictBatches.publish(vertx.eventBus(), verdicts);
         Instant next = watched.lookAhead(now);
         if (next.isBefore(watched.queuedFor())) {
             enqueue(watched);

@@ -1,9 +1,7 @@
 package io.quorumwatch.state;
 
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
-import io.vertx.core.eventbus.MessageCodec;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.Collections;
 import java.util.Set;
@@ -19,7 +17,7 @@ import java.util.function.Consumer;
 public final class ClusterStates {
 
     private static final String PREFIX = "quorumwatch.state.";
-    private static final LocalCodec CODEC = new LocalCodec();
+    private static final LocalCodec<ClusterState> CODEC = new LocalCodec<>("quorumwatch.ClusterState");
     private static final DeliveryOptions LOCAL =
             new DeliveryOptions().setLocalOnly(true).setCodecName(CODEC.name());
     private static final Set<EventBus> REGISTERED = Collections.newSetFromMap(new WeakHashMap<>());
@@ -38,33 +36,5 @@ public final class ClusterStates {
             bus.registerCodec(CODEC);
         }
         return state -> bus.publish(PREFIX + state.plan().watched(), state, LOCAL);
-    }
-
-    private static final class LocalCodec implements MessageCodec<ClusterState, ClusterState> {
-
-        @Override
-        public void encodeToWire(Buffer buffer, ClusterState state) {
-            throw new UnsupportedOperationException("cluster states are local to one JVM");
-        }
-
-        @Override
-        public ClusterState decodeFromWire(int position, Buffer buffer) {
-            throw new UnsupportedOperationException("cluster states are local to one JVM");
-        }
-
-        @Override
-        public ClusterState transform(ClusterState state) {
-            return state;
-        }
-
-        @Override
-        public String name() {
-            return "quorumwatch.ClusterState";
-        }
-
-        @Override
-        public byte systemCodecID() {
-            return -1;
-        }
     }
 }

@@ -1,11 +1,11 @@
 package io.quorumwatch.desk.health;
 
-import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ClusterStates;
+import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
@@ -122,7 +122,7 @@ public final class ClusterDesk extends VerticleBase {
 
         private final ClusterLedger ledger;
         private final MessageConsumer<ClusterState> readings;
-        private final MessageConsumer<Verdict> verdicts;
+        private final MessageConsumer<List<Verdict>> verdicts;
 
         Watched(WatchPlan plan) {
             String name = plan.watched();
@@ -132,8 +132,8 @@ public final class ClusterDesk extends VerticleBase {
                 ledger.hear(state);
                 heard(name);
             });
-            verdicts = bus.localConsumer(Addresses.verdict(name), verdict -> {
-                ledger.hear(verdict.body());
+            verdicts = VerdictBatches.subscribe(bus, name, batch -> {
+                batch.forEach(ledger::hear);
                 heard(name);
             });
         }

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
@@ -48,7 +49,7 @@ public final class HealthAggregator extends VerticleBase {
     private final HealthSnapshot snapshot;
     private final AgentClock clock;
     private final HealthLedger ledger;
-    private final Map<String, MessageConsumer<Verdict>> listening = new HashMap<>();
+    private final Map<String, MessageConsumer<List<Verdict>>> listening = new HashMap<>();
     private final ReportRequests requests;
     private @Nullable PollLoop refresh;
     private @Nullable Alarm soon;
@@ -132,16 +133,16 @@ public final class HealthAggregator extends VerticleBase {
         context.runOnContext(now -> changed(ledger.note(part, status, reason, details, clock.wall())));
     }
 
-    private MessageConsumer<Verdict> listen(String cluster) {
-        return vertx.eventBus().localConsumer(Addresses.verdict(cluster), verdict -> {
+    private MessageConsumer<List<Verdict>> listen(String cluster) {
+        return VerdictBatches.subscribe(vertx.eventBus(), cluster, batch -> {
             noticeOwnPause();
-            changed(ledger.hear(verdict.body()));
+            changed(ledger.hear(batch));
         });
     }
 
     private void forget(String cluster) {
         ledger.forget(cluster);
-        MessageConsumer<Verdict> gone = listening.remove(cluster);
+        MessageConsumer<List<Verdict>> gone = listening.remove(cluster);
         if (gone != null) {
             gone.unregister();
         }

@@ -98,10 +98,20 @@ public final class HealthLedger {
      * @return whether the status or reason of its component has changed
      */
     public boolean hear(Verdict verdict) {
+        return hear(List.of(verdict));
+    }
+
+    /** Stores a batch of one cluster and concern, and recomputes its component once. */
+    boolean hear(List<Verdict> batch) {
+        Verdict verdict = batch.get(0);
         Map<Concern, ComponentLedger> concerns = clusters.get(verdict.watched());
         ComponentLedger component = concerns == null ? null : concerns.get(verdict.concern());
         long before = edition;
-        if (component != null && component.hear(verdict)) {
+        boolean changed = false;
+        for (Verdict each : batch) {
+            changed |= component != null && component.hear(each);
+        }
+        if (component != null && changed) {
             review(component, verdict.at());
         }
         return edition != before;

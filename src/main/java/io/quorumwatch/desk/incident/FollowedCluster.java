@@ -12,6 +12,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.journal.ClusterMemory;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ClusterStates;
+import io.quorumwatch.state.VerdictBatches;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -36,7 +37,7 @@ final class FollowedCluster {
     private final IncidentLedger ledger;
     private final MessageConsumer<ClusterState> readings;
     private final MessageConsumer<LogEvent> events;
-    private final MessageConsumer<Verdict> verdicts;
+    private final MessageConsumer<List<Verdict>> verdicts;
     private final Consumer<ClusterMemory> journal;
     private @Nullable ClusterMemory kept;
     private boolean faulty;
@@ -59,7 +60,7 @@ final class FollowedCluster {
         ledger = new IncidentLedger(plan);
         readings = ClusterStates.subscribe(bus, plan.watched(), this::hear);
         events = bus.localConsumer(Addresses.event(plan.watched()), event -> hear(event.body()));
-        verdicts = bus.localConsumer(Addresses.verdict(plan.watched()), verdict -> hear(verdict.body()));
+        verdicts = VerdictBatches.subscribe(bus, plan.watched(), batch -> batch.forEach(this::hear));
     }
 
     private void hear(ClusterState state) {

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
@@ -26,7 +27,7 @@ public final class UniverseWatcher extends VerticleBase {
 
     private final AgentClock clock;
     private final UniversePanel panel;
-    private final Map<String, MessageConsumer<Verdict>> ears = new HashMap<>();
+    private final Map<String, MessageConsumer<List<Verdict>>> ears = new HashMap<>();
     private @Nullable PollLoop heartbeat;
     private @Nullable MessageConsumer<AgentDoubt> doubts;
 
@@ -87,8 +88,8 @@ public final class UniverseWatcher extends VerticleBase {
         for (String cluster : clusters) {
             ears.computeIfAbsent(
                     cluster,
-                    name -> vertx.eventBus()
-                            .localConsumer(Addresses.verdict(name), message -> publish(panel.hear(message.body()))));
+                    name -> VerdictBatches.subscribe(
+                            vertx.eventBus(), name, batch -> batch.forEach(verdict -> publish(panel.hear(verdict)))));
         }
         return Future.join(leaving).mapEmpty();
     }

@@ -32,6 +32,9 @@ final class GentleStart {
     /** So often the next go is put off at most; however late the loop is, all are started in the end. */
     static final int MOST_WAITS = 20;
 
+    /** A large fleet starts in larger batches, so that its last cluster does not wait for minutes. */
+    private static final int MAX_BATCHES = 25;
+
     private final AgentClock clock;
     private final Alarm next;
     private final Deque<Supplier<Future<Void>>> waiting = new ArrayDeque<>();
@@ -39,6 +42,7 @@ final class GentleStart {
     private final Promise<Void> done = Promise.promise();
     private long dueNanos;
     private int waits;
+    private int batchSize = AT_ONCE;
 
     GentleStart(Timers timers, AgentClock clock) {
         this.clock = clock;
@@ -48,6 +52,7 @@ final class GentleStart {
     /** Starts all of them; completes when the last one is complete, and fails when one did. */
     Future<Void> run(Collection<Supplier<Future<Void>>> starts) {
         waiting.addAll(starts);
+        batchSize = Math.max(AT_ONCE, starts.size() / MAX_BATCHES);
         startSome();
         return done.future();
     }
@@ -71,7 +76,7 @@ final class GentleStart {
     }
 
     private void startSome() {
-        for (int i = 0; i < AT_ONCE && !waiting.isEmpty(); i++) {
+        for (int i = 0; i < batchSize && !waiting.isEmpty(); i++) {
             started.add(waiting.remove().get());
         }
         if (waiting.isEmpty()) {
