@@ -5,10 +5,10 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
-import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ClusterStates;
+import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -85,7 +85,7 @@ public final class EventLog extends VerticleBase {
         private Cluster(EventBus bus, String name) {
             consumers = List.of(
                     ClusterStates.subscribe(bus, name, this::look),
-                    bus.<Verdict>localConsumer(Addresses.verdict(name), message -> log(verdicts.take(message.body()))),
+                    VerdictBatches.subscribe(bus, name, batch -> batch.forEach(verdict -> log(verdicts.take(verdict)))),
                     bus.<LogEvent>localConsumer(Addresses.event(name), message -> log(LogStory.of(message.body()))));
         }
 

@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +26,7 @@ final class ClusterMeters {
 
     private static final Signal[] SIGNALS = Signal.values();
 
-    private final SortedMap<String, ConditionLedger> conditions = new TreeMap<>();
+    private final Map<String, ConditionLedger> conditions = new HashMap<>();
     private final Map<String, Instant> certificateExpiries = new HashMap<>();
     private final Instant[] saidAt = new Instant[SIGNALS.length];
     private final long[] failures = new long[ScrapeFailure.values().length];
@@ -89,13 +87,15 @@ final class ClusterMeters {
         }
     }
 
-    void verdict(Verdict verdict) {
+    /** Returns false, and ignores the verdict, if its condition is not enabled. */
+    boolean verdict(Verdict verdict) {
         ConditionLedger condition = conditions.get(verdict.condition());
         if (condition == null) {
-            return;
+            return false;
         }
         condition.verdict(verdict);
         rounds.take(verdict.evidence());
+        return true;
     }
 
     void bytesRead(long more) {
@@ -146,7 +146,7 @@ final class ClusterMeters {
         return present;
     }
 
-    SortedMap<String, ConditionLedger> conditions() {
+    Map<String, ConditionLedger> conditions() {
         return conditions;
     }
 

@@ -7,8 +7,8 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.state.ClusterStates;
+import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;
@@ -144,6 +144,6 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
         EventBus bus = vertx.eventBus();
         return List.of(
                 ClusterStates.subscribe(bus, cluster, ledger::update),
-                bus.<Verdict>localConsumer(Addresses.verdict(cluster), message -> ledger.verdict(message.body())));
+                VerdictBatches.subscribe(bus, cluster, ledger::verdicts));
     }
 }

@@ -61,11 +61,13 @@ public final class MetricsLedger {
         in(state.plan().watched(), cluster -> cluster.update(state));
     }
 
-    public void verdict(Verdict verdict) {
-        in(verdict.watched(), cluster -> {
-            if (cluster.judges(verdict.condition())) {
-                cluster.verdict(verdict);
-                agent.verdict(verdict);
+    /** Records a batch of verdicts on one cluster. */
+    public void verdicts(List<Verdict> batch) {
+        in(batch.get(0).watched(), cluster -> {
+            for (Verdict verdict : batch) {
+                if (cluster.verdict(verdict) && verdict.firing()) {
+                    agent.verdict(verdict);
+                }
             }
         });
     }

@@ -150,7 +150,7 @@ final class MetricsFeed {
             VerdictState previous,
             VerdictState state,
             Map<String, Object> evidence) {
-        ledger.verdict(verdict("acme", condition, subject, previous, state, now, evidence));
+        ledger.verdicts(List.of(verdict("acme", condition, subject, previous, state, now, evidence)));
         return this;
     }
 
