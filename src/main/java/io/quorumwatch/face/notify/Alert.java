@@ -56,6 +56,9 @@ record Alert(SortedMap<String, String> labels, SortedMap<String, String> annotat
         labels.put("watched", incident.watched());
         labels.put("severity", severity(first).word());
         labels.put("audience", audience.word());
+        if (first.condition().equals(HeldBackBy.UNIVERSE_INCIDENT.word())) {
+            labels.put("scope", "universe");
+        }
         RankedCause cause = incident.causeOf(first);
         SortedMap<String, String> annotations = new TreeMap<>();
         annotations.put(
