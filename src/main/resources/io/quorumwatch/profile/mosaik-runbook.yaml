@@ -1,8 +1,11 @@
 diagnoses:
   - io.quorumwatch.profile.mosaik.TicketDiagnosis
   - io.quorumwatch.profile.mosaik.RelayDiagnosis
+  - io.quorumwatch.profile.mosaik.LeadershipDiagnosis
+  - io.quorumwatch.profile.mosaik.UniverseDiagnosis
 
 symptoms:
+  leadership: {conditions: [rival-leader]}
   connectivity: {conditions: [universe-incident]}
   discovery: {conditions: [catalog-shift, discovery-slow, server-registry-incomplete], roles: [observer]}
 
@@ -21,17 +24,40 @@ causes:
     summary: A member runs a different image than the committee expects.
     explains: *refusal
     before: wrong-group
-    remedy: Compare the image of {member} with the committee's release, and rebuild it.
+    remedy: Compare the MR_TD of {member} with the one that the committee expects, and rebuild its image from the current release.
   attestation-refused:
     summary: A member is refused, and no log shows why.
     explains: *refusal
     before: member-starved
-    remedy: "{log:unauthorized|expired|quote|MR_TD}."
+    remedy: >-
+      {log:unauthorized|expired|quote|MR_TD}. An expired quote is the most common reason, and a restart fetches a new one. Otherwise compare
+      its clock and then its MR_TD with those of the committee.
   relay-unreachable:
     summary: Members respond but never join their group.
     explains: [member-booting, discovery-slow, catalog-shift, leadership, progress, rounds]
     before: split-at-start
     remedy: Check that the members reach their relay (curl the relay's /ping from a member's host), then check the universe's bootstrap peers.
+  universe-discovery-slow:
+    summary: Peer discovery is failing for several instances of one universe.
+    explains: [discovery, member-booting, connectivity, leadership, history, progress, rounds]
+    before: relay-unreachable
+    remedy: >-
+      Treat {detail.clusters} as one incident. Check the relays and the DHT, then give every node an explicit bootstrap peer or run a
+      dedicated bootstrap node.
+  election-unsettled:
+    summary: All servers are bonded, but no leader has been elected.
+    explains: [leader-absent, election-fruitless, progress, rounds]
+    remedy: >-
+      An election normally settles within the election timeout ({parameter.election-timeout}) plus the bootstrap delay
+      ({parameter.bootstrap-delay}). Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break
+      Raft timing. Then check the network between them for a partition.
+  split-brain:
+    summary: Several servers act as leader although no bond is missing.
+    explains: [leader-multiple, rival-leader, leader-churn, history, progress, rounds]
+    remedy: >-
+      Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break Raft timing. Then check the
+      network between them: a split that outlasts the election timeout is usually a partition. As a last resort, save the logs, send SIGTERM
+      to the servers on the minority side and start them again; they rejoin as followers.
   wrong-group:
     explains: [attestation-refused, discovery-slow, server-registry-incomplete]
     remedy: >-
@@ -45,4 +71,10 @@ causes:
 
 remedies:
   member-never-joined.absent: Start {member} on {host}, or correct the committee's size if it should not exist.
-  attestation-expiring: "{restart}, which fetches a new quote. Renew one member at a time."
+  attestation-expiring:
+    - if: [detail.says]
+      step: On {member}, {detail.says} ({detail.expires_at}). Restart that peer, which fetches a new quote.
+    - The ticket of {member} is valid until {detail.expires_at}. {restart}, which fetches a new quote. Renew one member at a time.
+  discovery-slow: Check that {member} reaches its relay and the DHT, or give it an explicit bootstrap peer.
+  catalog-shift: >-
+    Check whether other services have joined or left the universe. If none did, check the relays and bootstrap peers of {member}.

@@ -1,25 +1,188 @@
+diagnoses:
+  - io.quorumwatch.profile.netsy.NodeDiagnosis
+  - io.quorumwatch.profile.netsy.PrimaryDiagnosis
+
 symptoms:
-  leadership: {conditions: [elector-absent, elector-multiple]}
-  progress: {conditions: [quorum-writes-lost]}
+  leadership: {conditions: [elector-absent, elector-multiple, primary-elections-failing]}
+  progress:
+    conditions:
+      [quorum-writes-lost, quorum-rollbacks, replicas-ineligible, replica-receipts-stale, peer-retry-pressure, proposals-failing,
+       proxy-requests-failing, client-requests-slow]
+  connectivity: {conditions: [server-registry-incomplete, node-deregistered]}
 
 causes:
-  object-storage-behind:
-    summary: Committed records are not reaching object storage.
-    when: [object-storage-behind]
+  object-storage-failing:
+    summary: Writes to object storage fail.
+    when: [object-storage-failing]
+    explains: [object-storage-behind, object-storage-lag, chunk-buffer-pressure, storage-retry-pressure, snapshot-failing, lead-change-stuck,
+               member-down, connectivity, leadership, progress]
+    log-events: [storage-error, write-failed]
     data-at-risk: true
-    remedy: &unflushed "{log:flush|object_storage}. Do not restart it until its records are in object storage."
-  lead-change-stuck:
-    summary: A node is stuck taking over or handing over the Primary role.
-    when: [lead-change-stuck]
+    before: member-stopped
+    remedy:
+      - if: [member.member-down]
+        step: >-
+          Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. {start}. Keep its
+          data directory, which may hold records that object storage lacks.
+      - if: [member.lead-change-stuck]
+        step: >-
+          Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. If {member} keeps
+          draining after its records are stored, {restart}.
+      - >-
+        Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Do not restart {member}
+        until its records are in object storage.
+  object-storage-behind:
+    summary: Committed records reach object storage too slowly.
+    when: [object-storage-behind, object-storage-lag, chunk-buffer-pressure]
     likelihood: likely
-    explains: [leadership]
-    remedy: "{log:preflight|drain|flush|write_failed}."
+    log-events: [flush, storage-error]
+    data-at-risk: true
+    remedy: >-
+      Check the latency and throttling of object storage, and {log:flush|object_storage}. Do not restart {member} until its records are in
+      object storage.
+  lead-change-stuck:
+    summary: A node is stuck in Primary preflight or in draining, which blocks the next election.
+    when: [lead-change-stuck]
+    explains: [member-degraded, quorum-margin, leadership, progress]
+    log-events: [primary-self-degraded, drain, preflight-started, preflight-completed]
+    remedy: >-
+      {log:preflight|drain|flush|write_failed}. Fix any object storage error first. Once the drain has completed, or if preflight makes no
+      progress, {restart}.
+  node-self-degraded:
+    summary: A node has marked itself degraded. Until it is restarted, it neither counts towards the quorum nor can become Primary.
+    when: [member-degraded]
+    explains: [quorum-margin, leader-absent, election-fruitless, primary-elections-failing, progress]
+    log-events: [self-degraded, state-changed]
+    remedy:
+      - if: [object-storage-behind]
+        step: >-
+          {log:flush|object_storage}. Do not restart it until its records are in object storage.
+      - >-
+        A degraded node does not recover by itself, so {restart}. Take one node at a time and the Elector last, because restarting the
+        Elector also takes the Primary down. Pause writes if you can, to avoid a gap in its data.
+  loading-stuck:
+    summary: A node does not finish loading.
+    explains: [member-booting, connectivity, leader-absent, election-fruitless, primary-elections-failing, progress]
+    remedy:
+      - if: [detail.stage=registration]
+        step: >-
+          {member} is in the registration stage. Check that it reaches the Elector and object storage, and
+          {log:loading_stage|regist|elector}.
+      - if: [leader-absent]
+        step: >-
+          {member} is in the backfill stage and may be waiting for a Primary. Resolve the other causes first, then
+          {log:loading_stage|backfill|follow stream}.
+      - >-
+        {member} is in the backfill stage. Check that it can read from object storage and reach the Primary, and
+        {log:loading_stage|backfill|imported}. If it imports nothing, {restart}.
+  replica-data-gap:
+    summary: A Replica missed the records that were written while it was disconnected.
+    when: [replica-data-gap]
+    remedy: >-
+      Route clients away from {member}, which lacks revisions between {detail.first_missing_revision} and {detail.last_missing_revision}.
+      Pause writes, wait until netsy_primary_chunk_buffer_records is 0 on the Primary and back up the data directory of {member}. Then
+      {restart}; it reloads the records from object storage. A restart under writes can leave a new gap.
+  primary-election-failed:
+    summary: The Elector runs elections, but none succeeds.
+    when: [primary-elections-failing, election-fruitless]
+    scope: cluster
+    likelihood: likely
+    explains: [leader-absent, proposals-failing, proxy-requests-failing]
+    log-events: [primary-election-failed, primary-election]
+    remedy:
+      - if: [member-degraded]
+        step: Only a healthy node can become Primary. Restart the degraded nodes one at a time.
+      - >-
+        Read the error field of election_failed in the log of the Elector; the reason field is always contact_failure. Check that the
+        Elector reaches the previous Primary and a majority of the nodes on the peer port, and that a healthy node exists.
+  primary-not-replaced:
+    summary: The Primary has stepped down, but the Elector runs no election.
+    explains: [leader-absent, progress]
+    remedy: The Elector still has the former Primary on record. To force an election, {restart}.
+  primary-node-count-stale:
+    summary: The Primary was elected before the other nodes registered, and still uses that node count.
+    explains: [quorum-writes-lost, client-requests-slow]
+    remedy: >-
+      Writes are durable but slower. A new election enables quorum writes: when a short write outage is acceptable, {restart}, then check
+      that no node is left degraded.
+  replica-not-acknowledging:
+    summary: A Replica does not acknowledge the Primary's writes.
+    when: [replica-receipts-stale]
+    likelihood: likely
+    explains: [quorum-writes-lost, quorum-rollbacks, replicas-ineligible]
+    log-events: [stream-ended]
+    remedy: >-
+      Check the disk of {member} and its connection to the Primary, and {log:receipt|follow stream}. If it does not recover, {restart}.
+  quorum-receipts-late:
+    summary: The Primary does not get enough receipts in time.
+    when: [quorum-rollbacks]
+    likelihood: likely
+    explains: [quorum-writes-lost, replicas-ineligible]
+    log-events: [quorum-rollback, marked-degraded, write-path-switched]
+    remedy: To identify the Replica, {log:quorum_rollback|marking replica}. Then check the disk and network latency of that Replica.
+  local-db-rebuilt:
+    summary: A node's local database failed its integrity check.
+    when: [local-db-rebuilt]
+    log-events: [database-rebuild, loading-restarted]
+    remedy: >-
+      One rebuild is expected after a gap in the data. If it recurs, check the disk and data volume on {host}, and
+      {log:local_db_rebuild|loading_restarted}.
+  registration-delayed:
+    summary: Nodes have trouble registering.
+    when: [registration-slow, registration-retrying]
+    log-events: [node-registered]
+    remedy: Check the latency from {host} to the Elector and to object storage, and that only one Elector updates the member list.
+  node-deregistered:
+    summary: The Elector dropped a node whose heartbeats stopped.
+    when: [node-deregistered]
+    likelihood: likely
+    explains: [server-registry-incomplete]
+    log-events: [node-deregistered]
+    remedy: To identify the node, {log:node_deregistered}. It registers again when it is restarted.
+  compaction-stalled:
+    summary: Compaction is blocked, rejected or slow.
+    when: [compaction-blocked, compaction-slow, compaction-failing]
+    log-events: [compaction-rejected, compaction]
+    remedy:
+      - if: [member.compaction-blocked]
+        step: Find the client with the oldest watch on {member} and make it reconnect at a current revision.
+      - if: [member.compaction-slow]
+        step: Check the disk latency on {host} (`iostat -x 1 5`) and the size of the local database.
+      - To identify the node that rejects compaction, {log:compaction_notice_failed}. Then check that node for old watches.
+  snapshots-not-created:
+    summary: The Primary creates no snapshots.
+    when: [snapshot-failing, snapshot-stale]
+    likelihood: likely
+    remedy: Check the snapshot thresholds, the free disk space on {host} and write access to the bucket, and {log:snapshot}.
 
 remedies:
   restart-warning:
     - if: [object-storage-behind]
-      step: Do not restart any node until object storage has the Primary's records.
-  member-degraded:
-    - {if: [object-storage-behind], step: *unflushed}
-    - "{log:degraded|behind}, then {restart}."
-  quorum-writes-lost: "{log:write_path_switched|quorum_rollback|degraded}."
+      step: Do not restart any running node until object storage has the Primary's records.
+    - if: [object-storage-failing]
+      step: Do not restart any running node until object storage has the Primary's records.
+  leader-absent.note:
+    - if: [member-down, member-degraded]
+      step: The degraded nodes cannot become Primary until they are restarted too.
+  quorum-lost.note: Failover is impossible until a majority of the nodes is back, so keep any active Primary running.
+  quorum-writes-lost: To see which Replicas the Primary stopped counting, {log:write_path_switched|quorum_rollback|degraded}.
+  replicas-ineligible: To identify the Replica, {log:marking replica|follow stream}. Then check its disk and network latency.
+  storage-retry-pressure: >-
+    Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Also check whether requests are
+    being throttled.
+  peer-retry-pressure: Check for packet loss from {host} to the Elector and the Primary on the peer port, and {log:failed to send}.
+  proposals-failing:
+    - if: [member.proxy-requests-failing]
+      step: >-
+        The failures are forwarded writes. If requests to {leader-name} fail too, start there; otherwise check the connection from {member}
+        to its peer port.
+    - The failures are in requests that {member} handles itself. {log:txn error|write_failed|level=error}.
+  proxy-requests-failing: >-
+    Check the connection from {member} to the peer port of {leader-name}, and the log of the Primary for write_failed.
+  client-requests-slow: >-
+    Check the disk latency on {host} (`iostat -x 1 5`). If only writes are slow, check the write path of the Primary and the latency of
+    object storage.
+  member-lagging: Check the CPU and disk of {member} and its bandwidth to the Primary, and {log:behind|follow stream}.
+  elector-absent: Check that the nodes can read and write the lease leader/elector.json in object storage.
+  elector-multiple: >-
+    Check that all nodes use the same bucket and prefix, that their clocks agree and that they reach each other on the election port.

@@ -1,6 +1,8 @@
 diagnoses:
   - io.quorumwatch.profile.mosaik.ClientDiagnosis
+  - io.quorumwatch.profile.mosaik.RoundDiagnosis
   - io.quorumwatch.profile.mosaik.AggregatorCrashDiagnosis
+  - io.quorumwatch.profile.mosaik.EscalationDiagnosis
 
 symptoms:
   rounds: {roles: [aggregator]}
@@ -12,20 +14,114 @@ causes:
     explains: [crash-loop, member-down, clients-missing, rounds]
     before: member-stopped
     remedy: >-
-      {exit-log}. If it ran out of memory, lower the number of concurrent clients (split the publishers over several instances) or raise
-      the aggregator's stream buffer.
+      {exit-log}. The usual reason is more concurrent clients than its stream buffer holds (1024 by default). Split the publishers over
+      several instances, each with its own ZIPNET_INSTANCE, or have zipnet-node built with a larger `with_buffer_size`.
   aggregator-stopped:
     summary: The aggregator's port refuses connections.
     replaces: member-stopped
     role: aggregator
     explains: [member-down, clients-missing, rounds]
     before: member-stopped
-    remedy: "{start}."
+    remedy: >-
+      {start}.
+
+  # Stuck rounds, in the order of zipnet's checklist. The second item, election-unsettled, is inherited.
   clients-absent:
     summary: The committee is healthy, but too few clients take part in rounds.
-    explains: [clients-missing, rounds]
-    remedy: Start clients, or check that they reach the aggregator. To count them, {metric:zipnet_client_registry_size}.
+    explains: [clients-missing, commit-frozen, rounds]
+    before: election-unsettled
+    remedy: >-
+      Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS (now {parameter.min-participants}); every server needs the same
+      value, so that takes a rolling restart. To count the clients, {metric:zipnet_client_registry_size}.
+  client-bundles-not-replicated:
+    summary: Clients are running, but their bundles are not in the committee's ClientRegistry.
+    explains: [clients-missing, commit-frozen, rounds]
+    remedy: >-
+      Check that every client can reach the aggregator (ZIPNET_BOOTSTRAP or universe discovery), then wait one gossip cycle, about 15 s. The
+      aggregator should log "registering client bundle" for each client.
+  server-bundle-missing:
+    summary: A committee server has not published its bundle to the ServerRegistry.
+    explains: [server-registry-incomplete, commit-frozen, rounds]
+    remedy: >-
+      Restart the server whose bundle is missing; it publishes the bundle at startup. The metrics do not identify it, so if the logs do not
+      either, restart the servers one at a time until zipnet_server_registry_size equals the committee size.
+  aggregate-missing:
+    summary: Rounds open, but no aggregate reaches the committee.
+    explains: [rounds]
+    remedy: >-
+      Check that the clients are sending (they log "sealed envelope"), then {log:forwarded aggregate|error|panicked}. If clients send and
+      nothing is forwarded, {restart}.
+  partial-missing:
+    summary: A running, bonded server submits no partials. A round needs one from every server.
+    explains: [rounds]
+    remedy: >-
+      {log:submitted partial|partial|error|panicked}. If it does not resume, {restart}.
+
+  # Escalations.
+  duplicate-client:
+    summary: Two clients use the same ClientId, so a bundle may have been forged.
+    explains: [escalation]
+    remedy: >-
+      Keep the logs of {member} and escalate this as a security incident: two clients share a ClientId.
+  broadcast-server-mismatch:
+    summary: A Broadcasts entry lists a different number of servers than the committee has.
+    explains: [escalation]
+    remedy: >-
+      Check that the committee size of {cluster} is configured correctly in the agent. If it is, keep the logs of {member} and escalate to
+      the zipnet maintainers.
+  unexpected-commit:
+    summary: A log reports a commit or revert outside the normal Raft lifecycle.
+    explains: [escalation]
+    remedy: Keep the logs of all servers and escalate to the zipnet maintainers. For context, {log:committed|reverted}.
+  wrong-universe:
+    summary: A publisher reports WrongUniverse.
+    explains: [escalation]
+    remedy: >-
+      Compare the deployment's ZIPNET_UNIVERSE with the zipnet::UNIVERSE constant that the publisher was built with. Keep the logs of
+      {member} and escalate to the owner of the wrong value.
 
 remedies:
-  clients-absent.aggregator-log: Start clients, or check that they reach the aggregator. {log:registering client}.
-  unknown.late-member: "{log:submitted partial|partial|error|panicked}."
+  client-bundles-not-replicated.registered: >-
+    {member} registers clients, but their bundles do not reach the committee. Check its connection to the servers (ZIPNET_BOOTSTRAP or
+    universe discovery), then wait one gossip cycle, about 15 s.
+  aggregate-missing.unmonitored: >-
+    Check that the aggregator is running and logs "forwarded aggregate", and that the clients log "sealed envelope".
+  aggregate-missing.forwarded: >-
+    {member} forwards aggregates, but the leader submits none. Check the network between {member} and {leader-name}, and that the aggregates
+    have participants.
+  aggregate-missing.clients-active: >-
+    Clients are sending, but no aggregate is forwarded. {log:forwarded aggregate|error|panicked}, then {restart}.
+  aggregate-missing.clients-idle: >-
+    No monitored client is sealing envelopes. Start clients or cover traffic. If other clients are sending, {log:forwarded
+    aggregate|error|panicked}.
+  unknown.late-member: >-
+    {log:submitted partial|partial|error|panicked}.
+  universe-discovery-slow: >-
+    Treat {detail.clusters} as one incident. Check the relays and the DHT (pkarr, Mainline). To work around them, set ZIPNET_BOOTSTRAP to a
+    known peer id on every other node, use mDNS on a LAN, or run a dedicated bootstrap node at a fixed public address.
+  discovery-slow: >-
+    Check the relays and the DHT (pkarr, Mainline). To work around them, set ZIPNET_BOOTSTRAP to a known peer id on every other node, use
+    mDNS on a LAN, or run a dedicated bootstrap node at a fixed public address.
+  relay-unreachable: >-
+    Check that the members reach their relay (curl the relay's /ping from a member's host). If they do, set ZIPNET_BOOTSTRAP to a known peer
+    id on every other node.
+  universe-incident.note:
+    - unless: [discovery-slow]
+      step: >-
+        The instances {detail.clusters} failed together, so also check what they share: relays, the DHT and the network.
+  leader-multiple.note: >-
+    Do not change ZIPNET_COMMITTEE_SECRET: that creates a new committee group and hides the split instead of resolving it.
+  rival-leader.note: >-
+    Do not change ZIPNET_COMMITTEE_SECRET: that creates a new committee group and hides the split instead of resolving it.
+  quorum-lost.note:
+    - if: [quorum-lost, member-down]
+      unless: [partition, bond-missing, attestation-refused]
+      backup: >-
+        Failed servers rejoin when they start. If a majority is permanently lost, first back up the logs, configuration and Broadcasts of
+        the remaining servers.
+      destructive: Only then retire the instance and deploy a new one under a new name; zipnet v1 cannot recover a lost majority.
+  resources-outside-baseline: >-
+    Check the CPU and memory use of {member} on {host} (`top`). If the load is expected for this deployment, adjust the baseline thresholds.
+  traffic-outside-baseline: >-
+    Check that the parameters broadcast-bytes and expected-clients match the deployment, then check which peers exchange the extra traffic
+    with {member}.

@@ -18,6 +18,7 @@ final class NetsyWatch extends VirtualWatch {
 
     private final FakeNetsy cluster;
     private final FakeNetsy stranger;
+    private final Duration interval;
     private final Random jitter = new Random(1);
     private Instant tick = START;
     private @Nullable String mistaken;
@@ -29,14 +30,20 @@ final class NetsyWatch extends VirtualWatch {
 
     /** A watch on nodes that do not export this family. */
     NetsyWatch(int nodes, @Nullable String hidden) {
+        this(nodes, hidden, Duration.ofSeconds(1));
+    }
+
+    NetsyWatch(int nodes, @Nullable String hidden, Duration interval) {
         super(
-                "clusters:\n  - name: netsy.shop\n    profile: netsy\n    members:\n"
+                "clusters:\n  - name: netsy.shop\n    profile: netsy\n    poll-every: " + interval.toSeconds()
+                        + "s\n    members:\n"
                         + IntStream.rangeClosed(1, nodes)
                                 .mapToObj(node -> "      - {name: node-" + node + ", metrics: \"http://10.0.0." + node
                                         + ":8080\"}\n")
                                 .collect(Collectors.joining()),
                 START,
                 profile -> hidden == null ? FamilyFilter.NONE : new FamilyFilter(Pattern.compile(hidden), null));
+        this.interval = interval;
         String[] names =
                 IntStream.rangeClosed(1, nodes).mapToObj(node -> "node-" + node).toArray(String[]::new);
         cluster = new FakeNetsy("shop", START, names);
@@ -52,6 +59,11 @@ final class NetsyWatch extends VirtualWatch {
         mistaken = node;
     }
 
+    /** The node logs a message with its fields. */
+    void log(String node, String message) {
+        read(new RecordedLine(tick, node, "time=" + tick + " level=INFO msg=" + message));
+    }
+
     void watchFor(Duration duration) {
         Instant end = tick.plus(duration);
         while (tick.isBefore(end)) {
@@ -62,7 +74,7 @@ final class NetsyWatch extends VirtualWatch {
                 stranger.advanceTo(askedAt);
                 look(node, askedAt);
             }
-            tick = tick.plusSeconds(1);
+            tick = tick.plus(interval);
         }
     }
 

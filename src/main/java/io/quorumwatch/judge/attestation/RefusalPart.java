@@ -98,16 +98,16 @@ final class RefusalPart {
         switch (event.kind()) {
             case REFUSED_BY_PEER -> refuse(view, event, event.member(), peer);
             case PEER_REFUSED, TICKET_EXPIRED, SECRET_REFUSED -> refuse(view, event, peer, event.member());
-            case QUOTE_EXPIRED -> {
-                hint(view, event, event.member());
-                if (!plan.inCommittee(event.member())) {
-                    // The servers log only an id for a client, so its own log is the only record of the refusal.
-                    refuse(view, event, event.member(), peer);
-                }
-            }
+            case QUOTE_EXPIRED -> hint(view, event, event.member());
             case IMAGE_REFUSED, CLOCK_OFF ->
                 hint(view, event, peer != null && view.member(peer) != null ? peer : event.member());
             default -> {}
+        }
+        if (!plan.inCommittee(event.member())
+                && peer == null
+                && (event.kind() == EventKind.QUOTE_EXPIRED || event.kind() == EventKind.IMAGE_REFUSED)) {
+            // The servers log only an id for a client, so its own log may be the only record of the refusal.
+            refuse(view, event, event.member(), null);
         }
         if (starts.tellsOfStart(event)) {
             // A process that begins anew may write less.

@@ -8,10 +8,10 @@ import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What one member's log has said since it was last calm for the whole latch; its size does not grow with the lines. */
@@ -20,7 +20,9 @@ final class Suspicion {
     /** How long a fact stands after it was last told: read, however long before it may have been written. */
     private static final Duration LATCH = Duration.ofMinutes(30);
 
-    private final Set<EventKind> kinds = EnumSet.noneOf(EventKind.class);
+    /** The latest line of each kind. */
+    private final Map<EventKind, String> lines = new EnumMap<>(EventKind.class);
+
     private final Instant firstAt;
     private Line last;
     private Instant until = Instant.MIN;
@@ -53,16 +55,19 @@ final class Suspicion {
         }
         Line last = new Line(lastAt, before.text("kind"), before.text("line"), before.number("servers"));
         Suspicion left = new Suspicion(before.since(), last);
-        Arrays.stream(EventKind.values())
-                .filter(kind -> before.texts("kinds").contains(kind.word()))
-                .forEach(left.kinds::add);
+        List<String> kinds = before.texts("kinds");
+        List<String> lines = before.texts("lines");
+        for (int i = 0; i < kinds.size(); i++) {
+            left.lines.put(
+                    EventKind.named(kinds.get(i)), i < lines.size() ? lines.get(i) : String.valueOf(last.text()));
+        }
         left.until = until;
         left.count = (long) before.number("count");
         return left;
     }
 
     void add(LogEvent event) {
-        kinds.add(event.kind());
+        lines.put(event.kind(), event.line());
         last = event.at().isBefore(last.at()) ? last : Line.of(event);
         until = Instants.later(until, event.readAt().plus(LATCH));
         count++;
@@ -70,7 +75,7 @@ final class Suspicion {
 
     /** Whether all that it says is that records hold so many servers. */
     boolean isOnlyOfServers(int servers) {
-        return kinds.equals(EnumSet.of(EventKind.ROUND_FINALIZED)) && last.servers() == servers;
+        return lines.keySet().equals(EnumSet.of(EventKind.ROUND_FINALIZED)) && last.servers() == servers;
     }
 
     Instant firstAt() {
@@ -85,7 +90,8 @@ final class Suspicion {
     Map<String, Object> evidence(int committeeSize) {
         return new Evidence()
                 .with("kind", last.kind())
-                .with("kinds", kinds.stream().map(EventKind::word).toList())
+                .with("kinds", lines.keySet().stream().map(EventKind::word).toList())
+                .with("lines", List.copyOf(lines.values()))
                 .with("line", last.text())
                 .number("count", count)
                 .with("first_at", firstAt)

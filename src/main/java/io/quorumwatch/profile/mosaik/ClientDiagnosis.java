@@ -1,6 +1,10 @@
 package io.quorumwatch.profile.mosaik;
 
+import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.Figures;
+import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
@@ -9,103 +13,112 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A healthy committee that has too few clients for a round. */
+/** Tells clients that are not running from clients whose bundles have not reached the committee's ClientRegistry. */
 public final class ClientDiagnosis implements Diagnosis {
 
-    /** Clients are registered within one gossip cycle of 15 s after the committee began; with twice that they have had their time. */
-    private static final Duration REGISTERED_AGAIN = Duration.ofSeconds(30);
+    private static final String ABSENT = "clients-absent";
+    private static final String NOT_REPLICATED = "client-bundles-not-replicated";
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
-        return List.of(clientsAbsent(file, now));
-    }
-
-    /**
-     * Rounds without anybody, or a registry that holds fewer than a round needs. That fewer have come than were launched is no proof: a round
-     * may do without them.
-     */
-    private static Hypothesis clientsAbsent(CaseFile file, Instant now) {
         double registered = registered(file);
-        int needed = Math.max(1, file.plan().minParticipants());
-        boolean empty = file.stands(Condition.PARTICIPANTS_ZERO);
-        boolean missing = file.stands(Condition.CLIENTS_MISSING);
-        boolean known = !Double.isNaN(registered) && (registered >= needed || !registersAnew(file, now));
-        Supplier<String> count = () -> "the client registry holds " + (long) registered + ", a round needs " + needed;
-        Fact nobody = Fact.of(
-                empty || (known && registered < needed) ? Truth.TRUE : known && !missing ? Truth.FALSE : Truth.UNKNOWN,
-                () -> empty ? "rounds are finalized without participants" : count.get(),
-                count,
-                () -> known
-                        ? "whether rounds need the unregistered clients: " + count.get()
-                        : "how many clients are registered");
-        int answering =
-                (int) file.committee().stream().filter(MemberCase::answers).count();
-        Fact committee = Fact.of(
-                answering == file.committee().size()
-                        && file.leaders().size() == 1
-                        && !file.stands(Condition.PARTITION)
-                        && !file.stands(Condition.BOND_MISSING),
-                () -> "all committee servers respond and are bonded, with one leader",
-                () -> "the committee itself is degraded");
-        List<Fact> required = new ArrayList<>(List.of(nobody, committee));
-        for (MemberCase member : file.members()) {
-            if (member.role().equals("aggregator") && member.looked() && !member.answers()) {
-                required.add(new Fact(
+        List<Fact> common = new ArrayList<>(List.of(shortage(file, registered, now), CommitteeFacts.healthy(file)));
+        List<MemberCase> aggregators = CommitteeFacts.withRole(file, "aggregator");
+        for (MemberCase aggregator : aggregators) {
+            if (aggregator.looked() && !aggregator.answers()) {
+                common.add(new Fact(
                         Truth.UNKNOWN,
-                        () -> "whether clients are connected: " + member.name()
+                        () -> "whether clients are connected: " + aggregator.name()
                                 + ", which registers them, does not respond"));
             }
         }
-        return new Hypothesis(
-                "clients-absent",
-                null,
-                required,
-                List.of(Fact.of(
-                        missing,
-                        () -> "fewer clients are registered than expected",
-                        () -> "no shortage of clients is known")),
-                List.of(),
-                () -> step(file));
+        Fact fewerThanExpected = Fact.of(
+                file.stands(Condition.CLIENTS_MISSING),
+                () -> "fewer clients are registered than expected",
+                () -> "no shortage of clients is known");
+        // Registrations from before the last round are reflected in the registry that this round used.
+        Optional<LogEvent> registration =
+                CommitteeFacts.loggedAfter(file, EventKind.CLIENT_REGISTERED, lastRound(file, now));
+        Fact waiting = clientsWaiting(file, registered, registration);
+        List<Fact> unreplicated = new ArrayList<>(common);
+        unreplicated.add(waiting);
+        MemberCase aggregator = aggregators.isEmpty() ? null : aggregators.get(0);
+        return List.of(
+                new Hypothesis(
+                        ABSENT,
+                        null,
+                        common,
+                        List.of(fewerThanExpected),
+                        waiting.isTrue() ? List.of(waiting) : List.of(),
+                        () -> Step.of(ABSENT)),
+                new Hypothesis(
+                        NOT_REPLICATED,
+                        null,
+                        unreplicated,
+                        List.of(fewerThanExpected),
+                        List.of(),
+                        () -> Step.of(
+                                registration.isPresent() ? NOT_REPLICATED + ".registered" : NOT_REPLICATED,
+                                aggregator)));
     }
 
-    /** Whether some member began so shortly ago that the clients may not have come to it again. */
-    private static boolean registersAnew(CaseFile file, Instant now) {
-        for (MemberCase member : file.committee()) {
-            Instant begun = member.begunAt();
-            if (begun != null && now.isBefore(begun.plus(REGISTERED_AGAIN))) {
-                return true;
-            }
+    /** Empty rounds, or a registry below the minimum. Fewer clients than expected prove nothing, because rounds may not need them. */
+    private static Fact shortage(CaseFile file, double registered, Instant now) {
+        if (file.stands(Condition.PARTICIPANTS_ZERO)) {
+            return new Fact(Truth.TRUE, () -> "rounds are finalized without participants");
         }
-        return false;
-    }
-
-    /** The aggregator logs each client that it registers; the committee's pages count them. */
-    private static Step step(CaseFile file) {
-        for (MemberCase member : file.members()) {
-            if (member.role().equals("aggregator") && member.member().logs() != null) {
-                return Step.of("clients-absent.aggregator-log", member);
-            }
+        int needed = needed(file);
+        if (Double.isNaN(registered) || (registered < needed && CommitteeFacts.rejoining(file, now))) {
+            return new Fact(Truth.UNKNOWN, () -> "how many clients are registered");
         }
-        return Step.of("clients-absent");
+        String count = "the client registry holds " + (long) registered + ", a round needs " + needed;
+        return registered >= needed && file.stands(Condition.CLIENTS_MISSING)
+                ? new Fact(Truth.UNKNOWN, () -> "whether rounds need the unregistered clients: " + count)
+                : new Fact(Truth.of(registered < needed), () -> count);
     }
 
-    /** As many as the leader knows, who opens the rounds; where that is not known, as any other does. */
-    private static double registered(CaseFile file) {
+    private static Fact clientsWaiting(CaseFile file, double registered, Optional<LogEvent> registration) {
+        if (registered == 0 && registration.isPresent()) {
+            return CommitteeFacts.quote(registration.get());
+        }
+        long running = CommitteeFacts.withRole(file, "client").stream()
+                .filter(MemberCase::answers)
+                .count();
+        Supplier<String> counts = () ->
+                "monitored clients running: " + running + ", bundles in the client registry: " + (long) registered;
+        if (running > registered) {
+            return new Fact(Truth.TRUE, counts);
+        }
+        return registered < needed(file)
+                ? new Fact(Truth.UNKNOWN, () -> "whether more clients are running than the registry holds")
+                : new Fact(Truth.FALSE, () -> "no client bundle is known to be missing");
+    }
+
+    private static Instant lastRound(CaseFile file, Instant now) {
+        Verdict stall = file.verdicts().of(Condition.ROUND_STALL, null);
+        return stall == null ? now : Objects.requireNonNullElse(stall.time(Figures.LAST_FINALIZED_AT), Instant.MIN);
+    }
+
+    static int needed(CaseFile file) {
+        return Math.max(1, file.plan().minParticipants());
+    }
+
+    /** The size of the leader's registry, which decides whether a round opens; otherwise the largest one. */
+    static double registered(CaseFile file) {
         List<String> leaders = file.leaders();
-        double most = Double.NaN;
-        for (MemberCase member : file.committee()) {
-            double size = member.signal(Signal.CLIENTS_REGISTERED);
-            if (!Double.isNaN(size) && leaders.equals(List.of(member.name()))) {
-                return size;
-            }
-            most = Double.isNaN(most) ? size : Double.isNaN(size) ? most : Math.max(most, size);
-        }
-        return most;
+        return file.committee().stream()
+                .filter(server -> !Double.isNaN(server.signal(Signal.CLIENTS_REGISTERED)))
+                .max(Comparator.comparing((MemberCase server) -> leaders.equals(List.of(server.name())))
+                        .thenComparingDouble(server -> server.signal(Signal.CLIENTS_REGISTERED)))
+                .map(server -> server.signal(Signal.CLIENTS_REGISTERED))
+                .orElse(Double.NaN);
     }
 }

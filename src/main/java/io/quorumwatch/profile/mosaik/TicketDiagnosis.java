@@ -4,6 +4,7 @@ import static io.quorumwatch.desk.evidence.Fact.time;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
@@ -45,7 +46,29 @@ public final class TicketDiagnosis implements Diagnosis {
             }
             hypotheses.add(wrongSecret(member, expulsion, now));
         }
+        for (Verdict refusal : file.verdicts().symptoms(Condition.ATTESTATION_REFUSED)) {
+            MemberCase member = file.member(refusal.subject());
+            if (member != null && !member.inCommittee()) {
+                hypotheses.add(refusedPublisher(member, refusal));
+            }
+        }
         return hypotheses;
+    }
+
+    /** Clients and aggregators have no bonds, so the log lines behind the condition are the only evidence. */
+    private static Hypothesis refusedPublisher(MemberCase member, Verdict refusal) {
+        String cause = switch (String.valueOf(refusal.text("cause"))) {
+            case "expired" -> "attestation-expired";
+            case "clock-skew" -> "clock-skew";
+            case "other-image" -> "image-mismatch";
+            default -> "attestation-refused";
+        };
+        Fact logged = Fact.of(
+                refusal.text("line") != null,
+                () -> member.name() + " is refused repeatedly: " + refusal.text("line"),
+                () -> member.name() + " is no longer refused");
+        return new Hypothesis(
+                cause, member.name(), List.of(logged), List.of(), List.of(), () -> Step.of(cause, member));
     }
 
     @Override

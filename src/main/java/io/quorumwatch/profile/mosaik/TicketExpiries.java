@@ -9,6 +9,7 @@ import io.quorumwatch.source.exposition.Sample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,7 @@ final class TicketExpiries {
     private final Duration maxAge;
     private final Map<String, Report> reports = new HashMap<>();
     private final Map<String, String> identities = new HashMap<>();
+    private final Set<String> formerIdentities = new HashSet<>();
     private final Map<String, Map<String, Instant>> unidentifiedSince = new HashMap<>();
 
     TicketExpiries(Profile profile, Duration scrapeInterval) {
@@ -66,13 +68,18 @@ final class TicketExpiries {
     void identify(MemberReading reading) {
         String member = reading.member();
         if (reading.identity() != null) {
-            identities.put(member, reading.identity());
+            String former = identities.put(member, reading.identity());
+            if (former != null && !former.equals(reading.identity())) {
+                formerIdentities.add(former);
+            }
         }
+        formerIdentities.removeIf(former ->
+                reports.values().stream().noneMatch(report -> report.byPeer().containsKey(former)));
         Map<String, Instant> before = unidentifiedSince.getOrDefault(member, Map.of());
         Map<String, Instant> unidentified = new HashMap<>();
         for (String peer : Objects.requireNonNull(reports.get(member)).byPeer().keySet()) {
             // The series of a former peer stay until the process ends.
-            boolean bonded = reading.links().getOrDefault(peer, reading.links().isEmpty());
+            boolean bonded = reading.links().getOrDefault(peer, !formerIdentities.contains(peer));
             if (bonded && !peer.equals(OWN) && !identities.containsValue(peer)) {
                 unidentified.put(peer, before.getOrDefault(peer, reading.answeredAt()));
             }

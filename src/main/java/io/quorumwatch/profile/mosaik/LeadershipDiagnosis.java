@@ -1,0 +1,57 @@
+package io.quorumwatch.profile.mosaik;
+
+import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A committee with no leader, or with several, although all its servers are running and bonded. */
+public final class LeadershipDiagnosis implements Diagnosis {
+
+    private static final Duration RIVAL_LINE_AGE = Duration.ofSeconds(30);
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<String> firing =
+                file.verdicts().firing(now).stream().map(Verdict::condition).toList();
+        List<String> leaders = file.leaders();
+        Fact connected = CommitteeFacts.connected(file);
+        Fact leaderless = Fact.of(
+                leaders.isEmpty()
+                        && (firing.contains(Condition.LEADER_ABSENT.key())
+                                || firing.contains(Condition.ELECTION_FRUITLESS.key())),
+                () -> "no server reports itself as leader",
+                () -> "no election is overdue");
+
+        Optional<LogEvent> rival = CommitteeFacts.loggedAfter(file, EventKind.RIVAL_LEADER, now.minus(RIVAL_LINE_AGE));
+        boolean several = leaders.size() > 1
+                && (firing.contains(Condition.LEADER_MULTIPLE.key())
+                        || firing.contains(Condition.HISTORY_DIVERGING.key()));
+        List<Fact> split = new ArrayList<>();
+        split.add(Fact.of(
+                several || (rival.isPresent() && firing.contains("rival-leader")),
+                () -> several
+                        ? Fact.list(leaders) + " each report themselves as leader"
+                        : "a rival leader has outlasted the election timeout",
+                () -> "no rival leader persists"));
+        rival.map(CommitteeFacts::quote).ifPresent(split::add);
+        split.add(connected);
+        return List.of(
+                hypothesis("election-unsettled", List.of(leaderless, connected)), hypothesis("split-brain", split));
+    }
+
+    /** Without supporting facts, so that a more specific cause of the same symptoms ranks first. */
+    private static Hypothesis hypothesis(String cause, List<Fact> required) {
+        return new Hypothesis(cause, null, required, List.of(), List.of(), () -> Step.of(cause));
+    }
+}

@@ -1,0 +1,58 @@
+package io.quorumwatch.profile.mosaik;
+
+import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Cause;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/** Several instances fail together while their nodes cannot discover peers. The fault is then not in any one instance. */
+public final class UniverseDiagnosis implements Diagnosis {
+
+    private static final String CAUSE = "universe-discovery-slow";
+    private static final Set<String> CONSEQUENCES =
+            Set.of(Cause.NETWORK_PARTITION, Cause.LINK_CUT, Cause.SPLIT_AT_START);
+    private static final Duration LINE_AGE = Duration.ofMinutes(5);
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Fact> logged =
+                CommitteeFacts.loggedAfter(file, EventKind.BOOTSTRAP_FAILED, now.minus(LINE_AGE))
+                        .map(CommitteeFacts::quote)
+                        .stream()
+                        .toList();
+        return List.of(new Hypothesis(
+                CAUSE,
+                null,
+                List.of(universeWide(file)),
+                logged,
+                List.of(),
+                () -> Step.of(CAUSE).with("clusters", instances(file))));
+    }
+
+    @Override
+    public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
+        return CONSEQUENCES.contains(other.cause()) ? List.of(universeWide(file)) : List.of();
+    }
+
+    private static Fact universeWide(CaseFile file) {
+        List<String> instances = instances(file);
+        return Fact.of(
+                !instances.isEmpty() && file.stands(Condition.DISCOVERY_SLOW),
+                () -> "peer discovery is failing, and these instances failed together: " + Fact.list(instances),
+                () -> "discovery is not failing across instances");
+    }
+
+    private static List<String> instances(CaseFile file) {
+        return file.verdicts().symptoms(Condition.UNIVERSE_INCIDENT).stream()
+                .flatMap(verdict -> verdict.texts("clusters").stream())
+                .toList();
+    }
+}

@@ -1,0 +1,91 @@
+package io.quorumwatch.profile.netsy;
+
+import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.desk.diagnosis.Cause;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Faults of a single node that no condition proves by itself: stuck loading, and a Primary that object storage took down. */
+public final class NodeDiagnosis implements Diagnosis {
+
+    private static final String LOADING = "loading-stuck";
+    private static final String STORAGE = "object-storage-failing";
+
+    /** A restarted node normally loads within a few seconds. */
+    private static final Duration NORMAL_LOADING = Duration.ofSeconds(20);
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        for (MemberCase node : file.committee()) {
+            hypotheses.add(new Hypothesis(
+                    LOADING,
+                    node.name(),
+                    List.of(stuckLoading(node, now)),
+                    logged(node, "loading-stage-started"),
+                    List.of(),
+                    () -> Step.of(LOADING, node).with("stage", stage(node))));
+            hypotheses.add(stoppedByStorage(node));
+        }
+        return hypotheses;
+    }
+
+    @Override
+    public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
+        MemberCase node = file.member(other.subject());
+        boolean lessSpecific =
+                other.cause().equals(Cause.MEMBER_NEVER_JOINED) || other.cause().equals(Cause.MEMBER_RESTARTED);
+        return node != null && lessSpecific ? List.of(stuckLoading(node, now)) : List.of();
+    }
+
+    private static Fact stuckLoading(MemberCase node, Instant now) {
+        // A node of another cluster has not joined either, but none of its state is read.
+        boolean ours = !Double.isNaN(node.signal(Signal.DEGRADED));
+        return Fact.of(
+                ours && node.outsideFor(NORMAL_LOADING, now),
+                () -> node.name() + " is still in the " + stage(node) + " stage of loading",
+                () -> node.name() + " is not stuck loading");
+    }
+
+    private static String stage(MemberCase node) {
+        return lastSignals(node).isTrue("registration-completed") ? "backfill" : "registration";
+    }
+
+    /** One failed synchronous write makes the Primary drain, and it may exit before the next scrape. */
+    private static Hypothesis stoppedByStorage(MemberCase node) {
+        LogEvent error = node.events().lastEvent("storage-error");
+        MemberReading last = node.page();
+        boolean failed = lastSignals(node).get(StorageErrors.SIGNAL) > 0
+                || (error != null && last != null && error.at().isAfter(last.askedAt()));
+        List<Fact> proof = new ArrayList<>();
+        proof.add(Fact.of(
+                failed && (node.gone() || node.signal(Signal.CHANGES_LEAD) == 1),
+                () -> "the last object storage write of " + node.name() + " failed, and it stopped accepting writes",
+                () -> "object storage is not blocking " + node.name()));
+        proof.addAll(logged(node, "storage-error"));
+        return new Hypothesis(STORAGE, node.name(), proof, proof, List.of(), () -> Step.of(STORAGE, node));
+    }
+
+    /** The signals of the last successful scrape, also of a node that has stopped since. */
+    static Signals lastSignals(MemberCase node) {
+        MemberReading reading = node.page();
+        return reading == null ? Signals.NONE : reading.signals();
+    }
+
+    static List<Fact> logged(MemberCase node, String event) {
+        LogEvent last = node.events().lastEvent(event);
+        return last == null ? List.of() : List.of(new Fact(Truth.TRUE, () -> node.name() + " logged: " + last.line()));
+    }
+}

@@ -1,0 +1,80 @@
+package io.quorumwatch.profile.netsy;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Cause;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Why a cluster has no Primary, and why a Primary with enough healthy Replicas does not use quorum writes. */
+public final class PrimaryDiagnosis implements Diagnosis {
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        for (MemberCase node : file.committee()) {
+            hypotheses.add(staleNodeCount(file, node));
+            hypotheses.add(noElection(file, node, now));
+        }
+        return hypotheses;
+    }
+
+    @Override
+    public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
+        boolean primaryStopped = file.leaders().isEmpty() && file.gone() > 0;
+        return primaryStopped && other.cause().equals(Cause.NETWORK_PARTITION)
+                ? List.of(new Fact(Truth.TRUE, () -> "there are no replication streams without a Primary"))
+                : List.of();
+    }
+
+    /** The Primary learns the number of nodes only at its election. */
+    private static Hypothesis staleNodeCount(CaseFile file, MemberCase node) {
+        Signals signals = NodeDiagnosis.lastSignals(node);
+        double healthy = signals.get("healthy-replicas");
+        double required = signals.get("required-receipts");
+        boolean syncPath = node.signal(Signal.LEADS) == 1
+                && signals.isFalse(Signal.QUORUM_WRITES)
+                && file.verdicts().symptoms(Condition.QUORUM_WRITES_LOST).stream()
+                        .anyMatch(Verdict::firing);
+        return hypothesis(
+                "primary-node-count-stale",
+                node,
+                Fact.of(
+                        syncPath && healthy >= required,
+                        () -> node.name() + " uses the sync path although it has enough healthy Replicas ("
+                                + (long) healthy + ", required " + (long) required + ")",
+                        () -> node.name() + " is not ignoring healthy Replicas"));
+    }
+
+    /** The Elector only elects when it has no Primary on record, and does not notice one that stepped down but still sends heartbeats. */
+    private static Hypothesis noElection(CaseFile file, MemberCase node, Instant now) {
+        boolean allHealthyReplicas = file.committee().stream()
+                .allMatch(each -> each.signal(Signal.IN_GROUP) == 1
+                        && each.signal(Signal.DEGRADED) == 0
+                        && each.signal(Signal.CHANGES_LEAD) == 0
+                        && each.signal(Signal.LEADS) == 0);
+        boolean electing = node.signal(Signal.HEARS_LEADER) == 0;
+        boolean overdue = file.verdicts().firing(now).stream().anyMatch(Condition.LEADER_ABSENT::isOf);
+        return hypothesis(
+                "primary-not-replaced",
+                node,
+                Fact.of(
+                        node.signal(Signal.ELECTOR) == 1 && allHealthyReplicas && overdue && !electing,
+                        () -> "all nodes are healthy Replicas, and the Elector " + node.name() + " runs no election",
+                        () -> node.name() + " is not withholding an election"));
+    }
+
+    private static Hypothesis hypothesis(String cause, MemberCase node, Fact proof) {
+        return new Hypothesis(cause, node.name(), List.of(proof), List.of(), List.of(), () -> Step.of(cause, node));
+    }
+}
