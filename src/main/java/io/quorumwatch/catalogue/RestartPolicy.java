@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code restart-advice} section of a profile, added to those of the profiles that it extends.
@@ -21,8 +22,8 @@ public record RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Re
      */
     public record Refusal(String signal, boolean anyMember, boolean onlyWithLeader, String message) {}
 
-    /** Allows restarting a non-leader on which a signal is above 0, despite the listed conditions. */
-    public record Repair(String signal, Set<String> despite) {}
+    /** Allows restarting a non-leader on which a signal is above 0 or a condition fires, despite the listed conditions. */
+    public record Repair(@Nullable String signal, Set<String> conditions, Set<String> despite) {}
 
     /** Returns the profile's policy, or throws the profile's usual error if the section is invalid. */
     public static RestartPolicy of(Catalogue catalogue) {
@@ -47,9 +48,10 @@ public record RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Re
                         item.get("message").text()));
             }
             for (ProfileNode item : section.get("repair").items()) {
-                item.allowOnly("signal", "despite");
-                repairs.add(
-                        new Repair(signal(item.get("signal"), catalogue), conditions(item.get("despite"), catalogue)));
+                item.allowOnly("signal", "conditions", "despite");
+                Set<String> repaired = conditions(item.get("conditions"), catalogue);
+                String signal = item.has("signal") || repaired.isEmpty() ? signal(item.get("signal"), catalogue) : null;
+                repairs.add(new Repair(signal, repaired, conditions(item.get("despite"), catalogue)));
             }
         }
         return new RestartPolicy(Set.copyOf(ignored), List.copyOf(refusals), List.copyOf(repairs));

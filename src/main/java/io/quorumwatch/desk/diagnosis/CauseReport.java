@@ -63,7 +63,8 @@ final class CauseReport {
                     text.add(renderer.optional(Step.about(verdict.condition() + Runbook.NOTE, verdict)));
                 }
             }
-            return String.join(" ", text).replaceAll("^ | $", "");
+            text.remove("");
+            return String.join(" ", text);
         });
     }
 

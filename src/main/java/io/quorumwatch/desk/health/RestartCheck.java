@@ -118,12 +118,19 @@ final class RestartCheck {
 
     private Optional<RestartAdvice> checkRepair() {
         return policy.repairs().stream()
-                .filter(repair -> target.up()
-                        && !target.signals().isTrue(Signal.LEADS)
-                        && target.signals().get(repair.signal()) > 0)
+                .filter(repair -> target.up() && !target.signals().isTrue(Signal.LEADS) && needs(repair))
                 .findFirst()
                 .map(repair ->
                         checkConditions(repair.despite()).orElseGet(() -> advice(Reason.REPAIRS_MEMBER, List.of())));
+    }
+
+    private boolean needs(RestartPolicy.Repair repair) {
+        String signal = repair.signal();
+        return (signal != null && target.signals().get(signal) > 0)
+                || cluster.verdicts().stream()
+                        .anyMatch(verdict -> verdict.firing()
+                                && target.name().equals(verdict.subject())
+                                && repair.conditions().contains(verdict.condition()));
     }
 
     private Optional<RestartAdvice> checkCluster() {

@@ -886,14 +886,14 @@ class RunbookNetworkTest {
     }
 
     @Test
-    void aBootstrapErrorOfACommitteeThatWorksHasNoKnownCause() {
+    void aBootstrapErrorOfACommitteeThatWorksIsItsOwnCause() {
         Case.of(3)
                 .logsAreRead()
                 .logs("m3", EventKind.BOOTSTRAP_FAILED)
                 .fires("discovery-slow")
                 .ranking()
-                .isUnknown()
-                .advises(Cause.UNKNOWN, "see discovery-slow in the runbook");
+                .begins("discovery-slow", LIKELY)
+                .advises("discovery-slow", "ZIPNET_BOOTSTRAP");
     }
 
     @Test
