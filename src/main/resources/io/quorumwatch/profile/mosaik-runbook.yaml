@@ -38,7 +38,7 @@ causes:
     before: split-at-start
     remedy: Check that the members reach their relay (curl the relay's /ping from a member's host), then check the universe's bootstrap peers.
   universe-discovery-slow:
-    summary: Peer discovery is failing for several instances of one universe.
+    summary: Peer discovery is failing across the universe.
     explains: [discovery, member-booting, connectivity, leadership, history, progress, rounds]
     before: relay-unreachable
     remedy: >-

@@ -334,6 +334,25 @@ rules:
     summary: Client requests to {member} are slow
     description: The mean request duration is above {threshold} s.
 
+restart-advice:
+  ignore:
+    [quorum-writes-lost, local-db-rebuilt, registration-slow, compaction-blocked, compaction-failing, compaction-slow, snapshot-stale,
+     snapshot-failing, client-requests-slow]
+  refuse:
+    - signal: consecutive-storage-errors
+      of: any
+      message: Writes to object storage are failing, so committed records may exist only on the nodes.
+    - signal: elector
+      only-with-leader: true
+      message: "{member} is the Elector. Restarting it also takes the Primary down and can leave the Replicas degraded."
+  repair:
+    - signal: degraded
+      conditions: [replica-data-gap]
+      despite:
+        [member-degraded, replica-data-gap, member-down, member-booting, lead-change-stuck, quorum-margin, quorum-lost, leader-absent,
+         election-fruitless, primary-elections-failing, replicas-ineligible, replica-receipts-stale, quorum-rollbacks, peer-retry-pressure,
+         proposals-failing, proxy-requests-failing, server-registry-incomplete, node-deregistered]
+
 log-fields:
   stage: [stage]
   result: [result]

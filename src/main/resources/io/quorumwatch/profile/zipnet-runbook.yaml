@@ -32,7 +32,8 @@ causes:
     before: election-unsettled
     remedy: >-
       Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS (now {parameter.min-participants}); every server needs the same
-      value, so that takes a rolling restart. To count the clients, {metric:zipnet_client_registry_size}.
+      value, so that takes a rolling restart. To count the clients, {metric:zipnet_client_registry_size}. If enough are running,
+      check that they reach the aggregator.
   client-bundles-not-replicated:
     summary: Clients are running, but their bundles are not in the committee's ClientRegistry.
     explains: [clients-missing, commit-frozen, rounds]
@@ -94,6 +95,7 @@ remedies:
   aggregate-missing.clients-idle: >-
     No monitored client is sealing envelopes. Start clients or cover traffic. If other clients are sending, {log:forwarded
     aggregate|error|panicked}.
+  escalation: Keep the logs of {member} and escalate to the zipnet maintainers.
   unknown.late-member: >-
     {log:submitted partial|partial|error|panicked}.
   universe-discovery-slow: >-
@@ -103,8 +105,8 @@ remedies:
     Check the relays and the DHT (pkarr, Mainline). To work around them, set ZIPNET_BOOTSTRAP to a known peer id on every other node, use
     mDNS on a LAN, or run a dedicated bootstrap node at a fixed public address.
   relay-unreachable: >-
-    Check that the members reach their relay (curl the relay's /ping from a member's host). If they do, set ZIPNET_BOOTSTRAP to a known peer
-    id on every other node.
+    Check that the members reach their relay (curl the relay's /ping from a member's host). If they do, list known bootstrap peers in
+    ZIPNET_BOOTSTRAP on every other node.
   universe-incident.note:
     - unless: [discovery-slow]
       step: >-

@@ -29,7 +29,9 @@ class SimulatedFaultsTest {
         "HALF_BOND, 3, link-cut",
         "EXPIRE_TICKET, 5, attestation-expired",
         "SLOW, 3, member-starved",
-        "STALL_ROUNDS, 3, unknown",
+        "STALL_ROUNDS, 3, partial-missing",
+        "KILL_AGGREGATOR, 3, aggregator-stopped",
+        "MUTE_AGGREGATOR, 3, aggregate-missing",
         "NO_PARTICIPANTS, 3, clients-absent"
     })
     void isOneIncidentWithTheRightCauseFirst(Fault fault, int members, String cause) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.mosaik;
 
 import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -21,13 +22,16 @@ public final class AggregatorCrashDiagnosis implements Diagnosis {
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         return file.members().stream()
                 .filter(member -> member.role().equals("aggregator"))
-                .map(member -> crashLoop(member, now))
+                .map(member -> crashLoop(file, member, now))
                 .toList();
     }
 
-    private static Hypothesis crashLoop(MemberCase member, Instant now) {
+    private static Hypothesis crashLoop(CaseFile file, MemberCase member, Instant now) {
         long starts = member.starts().after(now.minus(CRASH_WINDOW));
         Fact often = new Fact(Truth.of(starts >= 2), () -> member.name() + " started " + starts + " times in 10 min");
+        if (!often.isTrue() && file.stands(Condition.CRASH_LOOP, member.name())) {
+            often = new Fact(Truth.TRUE, () -> member.name() + " keeps restarting");
+        }
         Fact broken = Fact.of(
                 member.gone() || member.events().recently(EventKind.PANIC, now, CRASH_WINDOW),
                 () -> member.name() + " is down again or logged a panic",

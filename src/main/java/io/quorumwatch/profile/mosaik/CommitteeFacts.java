@@ -28,19 +28,15 @@ final class CommitteeFacts {
 
     private CommitteeFacts() {}
 
-    static Fact connected(CaseFile file) {
-        boolean connected = file.committee().stream().allMatch(server -> server.signal(Signal.IN_GROUP) == 1)
+    static boolean isConnected(CaseFile file) {
+        return file.committee().stream().allMatch(server -> server.signal(Signal.IN_GROUP) == 1)
                 && !file.stands(Condition.PARTITION)
                 && !file.stands(Condition.BOND_MISSING);
-        return Fact.of(
-                connected,
-                () -> "all committee servers respond and no bond is missing",
-                () -> "a committee server is down or has lost bonds");
     }
 
     static Fact healthy(CaseFile file) {
         return Fact.of(
-                connected(file).isTrue() && file.leaders().size() == 1,
+                isConnected(file) && file.leaders().size() == 1,
                 () -> "all committee servers respond and are bonded, with one leader",
                 () -> "the committee itself is degraded");
     }

@@ -2,6 +2,7 @@ package io.quorumwatch.profile.mosaik;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
@@ -25,7 +26,12 @@ public final class LeadershipDiagnosis implements Diagnosis {
         List<String> firing =
                 file.verdicts().firing(now).stream().map(Verdict::condition).toList();
         List<String> leaders = file.leaders();
-        Fact connected = CommitteeFacts.connected(file);
+        int peers = file.plan().terms().committeeSize() - 1;
+        Fact connected = Fact.of(
+                CommitteeFacts.isConnected(file)
+                        && file.committee().stream().allMatch(server -> server.signal(Signal.BONDS) >= peers),
+                () -> "every server reports all its bonds",
+                () -> "not every server reports all its bonds");
         Fact leaderless = Fact.of(
                 leaders.isEmpty()
                         && (firing.contains(Condition.LEADER_ABSENT.key())

@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.mosaik;
 
 import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
@@ -8,6 +9,8 @@ import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +37,9 @@ public final class UniverseDiagnosis implements Diagnosis {
                 List.of(universeWide(file)),
                 logged,
                 List.of(),
-                () -> Step.of(CAUSE).with("clusters", instances(file))));
+                () -> instances(file).isEmpty()
+                        ? Step.of("discovery-slow")
+                        : Step.of(CAUSE).with("clusters", instances(file))));
     }
 
     @Override
@@ -44,10 +49,22 @@ public final class UniverseDiagnosis implements Diagnosis {
 
     private static Fact universeWide(CaseFile file) {
         List<String> instances = instances(file);
+        // The first instance to page cannot know about the others yet.
+        if (instances.isEmpty()
+                && file.stands(Condition.QUORUM_LOST)
+                && file.committee().stream().allMatch(server -> bootstrapFails(file, server))) {
+            return new Fact(
+                    Truth.TRUE, () -> "the servers have lost each other, and none can bootstrap its routing table");
+        }
         return Fact.of(
                 !instances.isEmpty() && file.stands(Condition.DISCOVERY_SLOW),
                 () -> "peer discovery is failing, and these instances failed together: " + Fact.list(instances),
                 () -> "discovery is not failing across instances");
+    }
+
+    private static boolean bootstrapFails(CaseFile file, MemberCase server) {
+        Verdict verdict = file.verdicts().of(Condition.DISCOVERY_SLOW, server.name());
+        return server.answers() && verdict != null && "bootstrap-failed".equals(verdict.text("sign"));
     }
 
     private static List<String> instances(CaseFile file) {

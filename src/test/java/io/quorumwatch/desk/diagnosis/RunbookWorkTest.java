@@ -145,14 +145,14 @@ class RunbookWorkTest {
 
     // "One or more server bundles missing from ServerRegistry. A committee server failed to self-publish."
     @Test
-    void aServerBundleThatIsMissingOfAMemberThatRunsHasNoKnownCauseAndTheRunbookSection() {
+    void aServerBundleThatIsMissingOfAMemberThatRunsNeedsARestart() {
         Case.of(3)
                 .signal(Signal.SERVERS_REGISTERED, 2, "m1", "m2", "m3")
                 .passes(60)
                 .fires("server-registry-incomplete")
                 .ranking()
-                .isUnknown()
-                .advises(Cause.UNKNOWN, "server-registry-incomplete");
+                .begins("server-bundle-missing", LIKELY)
+                .advises("server-bundle-missing", "Restart the server");
     }
 
     @Test
@@ -182,8 +182,8 @@ class RunbookWorkTest {
     }
 
     @Test
-    void aCommitteeThatIsWholeAndHasNoLeaderHasNoKnownCause() {
-        Case.of(3).leads().passes(70).fires("leader-absent").ranking().isUnknown();
+    void aCommitteeThatIsWholeAndHasNoLeaderHasAnUnsettledElection() {
+        Case.of(3).leads().passes(70).fires("leader-absent").ranking().begins("election-unsettled", LIKELY);
     }
 
     @Test

@@ -45,7 +45,8 @@ class UnstoredDataTest {
         assertThat(step()).contains("restart m1").doesNotContain("object storage");
 
         storageIsAway();
-        assertThat(step()).startsWith("Do not restart any node until object storage has the Primary's records. ");
+        assertThat(step())
+                .startsWith("Do not restart any running node until object storage has the Primary's records. ");
         cluster.passes(5);
         assertThat(step()).containsOnlyOnce("Do not restart any node");
 
