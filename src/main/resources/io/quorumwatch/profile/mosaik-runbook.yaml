@@ -54,10 +54,16 @@ causes:
   split-brain:
     summary: Several servers act as leader although no bond is missing.
     explains: [leader-multiple, rival-leader, leader-churn, history, progress, rounds]
-    remedy: >-
-      Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break Raft timing. Then check the
-      network between them: a split that outlasts the election timeout is usually a partition. As a last resort, save the logs, send SIGTERM
-      to the servers on the minority side and start them again; they rejoin as followers.
+    remedy:
+      - if: [leader-multiple]
+        backup: &check-first >-
+          Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break Raft timing. Then check the
+          network between them, because a split that outlasts the election timeout is usually a partition. Save the logs of all servers.
+        destructive: &stop-minority >-
+          As a last resort, send SIGTERM to the servers on the minority side and start them again. They rejoin as followers and lose what
+          they committed alone.
+      - {if: [rival-leader], backup: *check-first, destructive: *stop-minority}
+      - *check-first
   wrong-group:
     explains: [attestation-refused, discovery-slow, server-registry-incomplete]
     remedy: >-

@@ -236,8 +236,8 @@ rules:
     above: 0
     when: elector
     for: 30s
-    summary: The Elector {member} cannot elect a Primary
-    description: Primary elections keep failing.
+    summary: Primary elections on {member} keep failing
+    description: The Elector cannot elect a Primary.
   registration-slow:
     concern: member
     value: registration-seconds
@@ -257,7 +257,7 @@ rules:
     value: {rate: auto-deregistrations, window: 10m}
     above: 0
     when: elector
-    summary: The Elector {member} deregistered an unresponsive node
+    summary: The Elector deregistered an unresponsive node
     description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped.
   # A process rebuilds at most once, often before its first scrape, so a rate would miss it.
   local-db-rebuilt:

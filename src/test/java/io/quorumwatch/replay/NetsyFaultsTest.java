@@ -144,12 +144,12 @@ class NetsyFaultsTest {
         runs();
         cluster.replicas().forEach(cluster::degrade);
         watch.watchFor(Duration.ofSeconds(75));
-        assertThat(watch.firing()).containsExactly("member-degraded", "quorum-writes-lost");
+        assertThat(watch.firing()).containsExactly("member-degraded", "quorum-margin", "quorum-writes-lost");
         assertThat(watch.firedAbout("member-degraded")).isEqualTo(Set.copyOf(cluster.replicas()));
 
         cluster.writeNothing();
         watch.watchFor(Duration.ofMinutes(4));
-        assertThat(watch.firing()).as("nothing waits any more").containsExactly("member-degraded");
+        assertThat(watch.firing()).as("nothing waits any more").containsExactly("member-degraded", "quorum-margin");
     }
 
     @Test
@@ -159,7 +159,7 @@ class NetsyFaultsTest {
         cluster.degrade(replica);
         watch.watchFor(Duration.ofMinutes(1));
 
-        assertThat(watch.firing()).containsExactly("member-degraded");
+        assertThat(watch.firing()).containsExactly("member-degraded", "quorum-margin");
         assertThat(incident().firstCause().next()).contains("restart " + replica);
     }
 
@@ -264,7 +264,7 @@ class NetsyFaultsTest {
         watch.agentRestarts();
         watch.watchFor(Duration.ofSeconds(10));
 
-        assertThat(watch.firing()).containsExactly("member-degraded", "quorum-writes-lost");
+        assertThat(watch.firing()).containsExactly("member-degraded", "quorum-margin", "quorum-writes-lost");
         assertThat(incident().id()).isEqualTo(id);
     }
 

@@ -10,6 +10,7 @@ import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.Truth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +53,10 @@ public final class LeadershipDiagnosis implements Diagnosis {
                 () -> "no rival leader persists"));
         rival.map(CommitteeFacts::quote).ifPresent(split::add);
         split.add(connected);
+        Instant splitAtStart = file.beginning().splitAt();
+        if (splitAtStart != null && splitAtStart.isAfter(now.minus(RIVAL_LINE_AGE))) {
+            split.add(new Fact(Truth.FALSE, () -> "the committee has been split since it started"));
+        }
         return List.of(
                 hypothesis("election-unsettled", List.of(leaderless, connected)), hypothesis("split-brain", split));
     }

@@ -38,7 +38,10 @@ public final class RoundDiagnosis implements Diagnosis {
         Verdict stall = file.verdicts().of(Condition.ROUND_STALL, null);
         boolean registriesComplete =
                 !incomplete.isTrue() && !(ClientDiagnosis.registered(file) < ClientDiagnosis.needed(file));
-        Map<String, Object> round = stall != null && stall.firing() && registriesComplete ? stall.evidence() : Map.of();
+        Map<String, Object> round =
+                stall != null && stall.firing() && registriesComplete && !beganWithOutage(file, stall)
+                        ? stall.evidence()
+                        : Map.of();
         hypotheses.add(aggregateMissing(file, String.valueOf(round.get("waiting_for")), healthy, now));
         for (MemberCase server : file.committee()) {
             Fact late = Fact.of(
@@ -68,6 +71,14 @@ public final class RoundDiagnosis implements Diagnosis {
                                         || Condition.BOND_MISSING.isOf(verdict)
                                         || Condition.LEADER_MULTIPLE.isOf(verdict)
                                         || Condition.LEADER_ABSENT.isOf(verdict));
+    }
+
+    /** Rounds can stay stuck after a server is back. The outage remains their cause. */
+    private static boolean beganWithOutage(CaseFile file, Verdict stall) {
+        Instant lastRound = stall.since().minus(file.plan().terms().roundStallLimit());
+        return file.committee().stream()
+                .anyMatch(server ->
+                        server.breaks().after(lastRound) > server.breaks().after(stall.since()));
     }
 
     private static boolean finalizing(CaseFile file, Instant now) {

@@ -48,7 +48,7 @@ class UnstoredDataTest {
         assertThat(step())
                 .startsWith("Do not restart any running node until object storage has the Primary's records. ");
         cluster.passes(5);
-        assertThat(step()).containsOnlyOnce("Do not restart any node");
+        assertThat(step()).containsOnlyOnce("Do not restart any running node");
 
         cluster.calms("object-storage-behind", null);
         assertThat(step()).doesNotContain("Do not restart any node");
