@@ -37,6 +37,7 @@ public final class RandomFaultRun {
     private final List<String> unsafeRestarts = new ArrayList<>();
     private final long startNanos = System.nanoTime();
     private String phase = "start";
+    private String logged = "";
     private boolean serving;
     private boolean ready;
     private int approved;
@@ -135,7 +136,8 @@ public final class RandomFaultRun {
         boolean written = watched.acceptsWrites();
         String context =
                 phase + ": health " + health.status() + " " + health.json().findValuesAsText("reason");
-        if (written != serving || ready != (health.status() == 200)) {
+        if (written != serving || !context.equals(logged)) {
+            logged = context;
             System.err.printf("%d s, %s, writes %s%n", at.toSeconds(), context, written ? "succeed" : "fail");
         }
         serving = written;
