@@ -42,6 +42,8 @@ class HttpOutputVertxTest {
         vertx = VertxMetrics.builder(new VertxOptions(), registry).build();
         String yaml = Files.readString(Released.file("agent.yaml"))
                 .replace("directory: journal", "directory: " + directory.resolve("journal"))
+                // The release assumed this size. The mock's metrics list a third member, which now counts.
+                .replace("profile: etcd", "profile: etcd\n    parameters: {committee-size: 2}")
                 .replace(":28101", ":" + serve("etcd-member.prom"))
                 .replace(":28103", ":" + serve("mosaik-member.prom"))
                 .replace(":28102", ":" + FreePorts.take(1).get(0));

@@ -20,6 +20,7 @@ import io.quorumwatch.judge.escalation.EscalationRules;
 import io.quorumwatch.judge.member.MemberRules;
 import io.quorumwatch.judge.panel.JudgePanel;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.mosaik.BaselineRules;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,10 +101,10 @@ class ConcernJudgeTest {
     @Test
     void whatIsSlowToShowOutlastsAStepOfTheClock() {
         WatchPlan zipnet = zipnetOfOne();
-        ConcernJudge members = new ConcernJudge(zipnet, new MemberRules(zipnet));
+        ConcernJudge members = new ConcernJudge(zipnet, new BaselineRules(zipnet));
         assertThat(computes(members, 0, 400)).endsWith(VerdictState.FIRING);
 
-        members.startOver(new MemberRules(zipnet), BEGIN.minusSeconds(3600));
+        members.startOver(new BaselineRules(zipnet), BEGIN.minusSeconds(3600));
 
         assertThat(computes(members, -3600, 70)).containsExactly(VerdictState.UNKNOWN, VerdictState.FIRING);
     }
