@@ -46,7 +46,7 @@ public abstract class ConcernWatcher extends VerticleBase {
     private static final Duration HEARTBEAT_STEP = Duration.ofMillis(100);
 
     /** Clusters evaluated before other work gets its turn on the event loop. */
-    private static final int BATCH_SIZE = 32;
+    private static final int BATCH_SIZE = 256;
 
     private final AgentClock clock;
     private final PauseDetector ownPause = new PauseDetector(HEARTBEAT_STEP);

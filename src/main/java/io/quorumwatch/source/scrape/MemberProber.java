@@ -10,6 +10,7 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Schedules the probes of one member, one at a time, while its scrapes succeed. Used from one event loop only. */
@@ -22,6 +23,12 @@ final class MemberProber {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     private static final Duration MIN_SPACING = Duration.ofSeconds(1);
+    /** With this backlog on the agent's event loops, a probe's round trips may time out through no fault of the member. */
+    private static final Duration OVERLOADED = Duration.ofMillis(250);
+
+    /** Overload delays a result by at most this many probes. */
+    private static final int MAX_SKIPPED = 5;
+
     private static final int SERVICE_UNAVAILABLE = 503;
 
     /** What the probers of one cluster share. */
@@ -45,6 +52,7 @@ final class MemberProber {
     private final Target target;
     private final AgentClock clock;
     private final Runnable onChange;
+    private final Supplier<Duration> backlog;
     private final Probe.Session session = new Probe.Session();
 
     /** The deadline of the running probe, or else the start of the next. */
@@ -56,9 +64,11 @@ final class MemberProber {
     private long startedNanos;
     private boolean suspended;
     private boolean stopped;
+    private int skipped;
 
     /** {@code onChange} runs when probes start or stop failing, and for the first result after an outage. */
-    MemberProber(Settings settings, Target target, AgentClock clock, Runnable onChange) {
+    MemberProber(Settings settings, Target target, AgentClock clock, Runnable onChange, Supplier<Duration> backlog) {
+        this.backlog = backlog;
         this.settings = settings;
         this.target = target;
         this.clock = clock;
@@ -114,7 +124,7 @@ final class MemberProber {
     private void onTimer() {
         if (running != null) {
             running.abort();
-        } else if (suspended && requested == null) {
+        } else if (requested == null && (suspended || skipsForOverload())) {
             scheduleNext();
         } else {
             start();
@@ -129,12 +139,30 @@ final class MemberProber {
         running = new Probe(settings.connector(), target, settings.plan(), session, clock.wall());
         var unused = running.run().onSuccess(result -> {
             running = null;
-            store(result);
+            // A caller that waits for the result, such as restart advice, must see the timeout.
+            if (waiting != null || !timedOut(result) || !isOverloaded()) {
+                store(result);
+            }
             scheduleNext();
             if (waiting != null) {
                 waiting.complete();
             }
         });
+    }
+
+    private boolean isOverloaded() {
+        return backlog.get().compareTo(OVERLOADED) > 0;
+    }
+
+    private boolean skipsForOverload() {
+        skipped = skipped < MAX_SKIPPED && isOverloaded() ? skipped + 1 : 0;
+        return skipped > 0;
+    }
+
+    private static boolean timedOut(ProbeResult result) {
+        return result.connection().failure() == ScrapeFailure.TIMEOUT
+                || result.responses().values().stream()
+                        .anyMatch(response -> response.failure() == ScrapeFailure.TIMEOUT);
     }
 
     private void store(ProbeResult result) {

@@ -76,7 +76,8 @@ final class WatchedMember implements MemberClient.Listener {
         this.outlet = outlet;
         this.shared = shared;
         this.client = shared.clients().client(target, inquiry, this);
-        this.prober = new MemberProber(shared.probes(), target, clock, this::onProbeChanged);
+        this.prober =
+                new MemberProber(shared.probes(), target, clock, this::onProbeChanged, outlet.observer()::backlog);
         this.retry = new Alarm(shared.probes().timers(), clock, this::startRequested);
     }
 
