@@ -14,23 +14,28 @@ final class EventLoopBacklog {
     private final AgentClock clock;
     private Future<Void> marker = Future.succeededFuture();
     private long enqueuedNanos;
+    private volatile long processedNanos;
+    private Duration lastWait = Duration.ZERO;
 
     EventLoopBacklog(Supplier<Future<Void>> enqueueMarker, AgentClock clock) {
         this.enqueueMarker = enqueueMarker;
         this.clock = clock;
         enqueuedNanos = clock.nanos() - MIN_INTERVAL_NANOS;
+        processedNanos = enqueuedNanos;
     }
 
-    /** Returns how long the current marker has been waiting; zero if it has been processed. */
+    /** Returns the wait of the current marker, or of the previous one if that was longer and is recent. */
     synchronized Duration sample() {
         long now = clock.nanos();
-        if (!marker.isComplete()) {
-            return Duration.ofNanos(now - enqueuedNanos);
-        }
-        if (now - enqueuedNanos >= MIN_INTERVAL_NANOS) {
+        if (marker.isComplete()) {
+            long waited = processedNanos - enqueuedNanos;
+            lastWait = Duration.ofNanos(now - processedNanos < waited ? waited : 0);
+            if (now - enqueuedNanos < MIN_INTERVAL_NANOS) {
+                return lastWait;
+            }
             enqueuedNanos = now;
-            marker = enqueueMarker.get();
+            marker = enqueueMarker.get().andThen(done -> processedNanos = clock.nanos());
         }
-        return Duration.ZERO;
+        return Duration.ofNanos(Math.max(lastWait.toNanos(), now - enqueuedNanos));
     }
 }

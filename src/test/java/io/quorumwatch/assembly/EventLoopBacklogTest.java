@@ -34,4 +34,16 @@ class EventLoopBacklogTest {
         assertThat(backlog.sample()).isZero();
         assertThat(markers).hasSize(2);
     }
+
+    @Test
+    void staysHighUntilAMarkerPassesQuickly() {
+        assertThat(backlog.sample()).isZero();
+        time.pass(Duration.ofSeconds(3));
+        markers.get(0).complete();
+        assertThat(backlog.sample()).hasSeconds(3);
+
+        markers.get(1).complete();
+
+        assertThat(backlog.sample()).isZero();
+    }
 }

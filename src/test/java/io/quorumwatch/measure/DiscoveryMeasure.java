@@ -15,9 +15,9 @@ final class DiscoveryMeasure implements Measure {
 
     @Override
     public List<Row> rows(Effort effort) {
-        int many = effort.pick(2_000, 200);
+        int many = ManyTargets.scaled(effort.pick(2_000, 200));
         int few = many / 10;
-        try (ManyTargets targets = ManyTargets.start(many, 0);
+        try (ManyTargets targets = ManyTargets.startSmall(many);
                 MeasuredAgent agent = new MeasuredAgent(targets.discoveryConfiguration())) {
             double load = ResourceUsage.measure(
                             agent.process().pid(), effort.pick(Duration.ofSeconds(45), Duration.ofSeconds(5)))

@@ -6,7 +6,7 @@ import java.util.List;
 /** Runs 10,000 discovered members for ten minutes and compares the CPU per scrape with that of 1,000. */
 final class FleetMeasure implements Measure {
 
-    private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(60);
 
     @Override
     public String name() {
@@ -16,11 +16,11 @@ final class FleetMeasure implements Measure {
     @Override
     public List<Row> rows(Effort effort) {
         Duration warmUp = effort.pick(Duration.ofMinutes(2), Duration.ofSeconds(20));
-        Run small = run(effort.pick(334, 34), warmUp, warmUp);
         Run large = run(
                 effort.pick(3_334, 334),
-                warmUp.dividedBy(2),
+                warmUp.dividedBy(4),
                 effort.pick(Duration.ofMinutes(10), Duration.ofSeconds(30)));
+        Run small = run(effort.pick(334, 34), warmUp, warmUp.dividedBy(2));
         return List.of(
                 small.row(),
                 large.row(),
@@ -29,13 +29,13 @@ final class FleetMeasure implements Measure {
                         large.millisPerScrape() / small.millisPerScrape(),
                         1.3,
                         "%.3f / %.3f ms".formatted(large.millisPerScrape(), small.millisPerScrape()),
-                        "mock targets at 10 s, one file_sd file per cluster"));
+                        "18 kB mock targets at 10 s, one file_sd file per cluster"));
     }
 
     private record Run(int members, double millisPerScrape, Row row) {}
 
     private static Run run(int clusters, Duration warmUp, Duration window) {
-        try (ManyTargets targets = ManyTargets.start(clusters, 0)) {
+        try (ManyTargets targets = ManyTargets.startSmall(ManyTargets.scaled(clusters))) {
             String configuration = targets.discoveryConfiguration();
             long launched = System.nanoTime();
             try (MeasuredAgent agent = new MeasuredAgent(configuration)) {

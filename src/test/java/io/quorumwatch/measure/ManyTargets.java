@@ -5,12 +5,17 @@ import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.HttpProbe;
 import io.quorumwatch.testing.process.WorkDirectory;
 import io.vertx.core.json.JsonArray;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Mock etcd clusters of three members, each member on its own port, served by {@link PageServer} processes. */
@@ -32,21 +37,38 @@ final class ManyTargets implements AutoCloseable {
 
     /** Starts the clusters. Every {@code hangingEvery}th member never responds; 0 for none. */
     static ManyTargets start(int clusters, int hangingEvery) {
+        return start(clusters, hangingEvery, line -> true);
+    }
+
+    /** Starts clusters whose responses lack comments, Go runtime metrics, debugging histograms and unused gRPC series (18 kB). */
+    static ManyTargets startSmall(int clusters) {
+        return start(
+                clusters,
+                0,
+                Pattern.compile("^(#|go_|grpc_.* 0$|etcd_debugging.*_bucket)")
+                        .asPredicate()
+                        .negate());
+    }
+
+    private static ManyTargets start(int clusters, int hangingEvery, Predicate<String> keptLines) {
         ManyTargets targets = new ManyTargets();
         try {
+            Path page = targets.files.write(
+                    "metrics.prom",
+                    Files.readAllLines(PAGE).stream().filter(keptLines).collect(Collectors.joining("\n", "", "\n")));
             for (int first = 0; first < clusters; first += CLUSTERS_PER_SERVER) {
-                targets.serve(first, Math.min(CLUSTERS_PER_SERVER, clusters - first), hangingEvery);
+                targets.serve(page, first, Math.min(CLUSTERS_PER_SERVER, clusters - first), hangingEvery);
             }
             return targets;
-        } catch (RuntimeException | AssertionError e) {
+        } catch (IOException | RuntimeException | AssertionError e) {
             targets.close();
-            throw e;
+            throw new IllegalStateException("cannot start the mock targets", e);
         }
     }
 
-    private void serve(int first, int clusters, int hangingEvery) {
-        ChildProcess server = JavaProgram.start(
-                PageServer.class, PAGE.toAbsolutePath(), clusters * EtcdPage.MEMBERS, hangingEvery, first);
+    private void serve(Path page, int first, int clusters, int hangingEvery) {
+        ChildProcess server =
+                JavaProgram.start(PageServer.class, page, clusters * EtcdPage.MEMBERS, hangingEvery, first);
         servers.add(server);
         List<String> listening = Stream.of(
                         server.awaitLine("its ports", Duration.ofMinutes(3), line -> line.startsWith("ports: "))
@@ -108,5 +130,10 @@ final class ManyTargets implements AutoCloseable {
     public void close() {
         servers.forEach(ChildProcess::close);
         files.close();
+    }
+
+    /** Multiplies a size by {@code BENCHMARK_SCALE}, for machines that cannot run the full one. */
+    static int scaled(int clusters) {
+        return (int) Math.ceil(clusters * Double.parseDouble(System.getenv().getOrDefault("BENCHMARK_SCALE", "1")));
     }
 }

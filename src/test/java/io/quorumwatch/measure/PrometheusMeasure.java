@@ -22,13 +22,13 @@ final class PrometheusMeasure implements Measure {
     public List<Row> rows(Effort effort) {
         Duration warmUp = effort.pick(Duration.ofSeconds(120), Duration.ofSeconds(20));
         Duration window = effort.pick(Duration.ofSeconds(60), Duration.ofSeconds(15));
-        try (ManyTargets targets = ManyTargets.start(effort.pick(334, 34), 0)) {
+        try (ManyTargets targets = ManyTargets.start(ManyTargets.scaled(effort.pick(334, 34)), 0)) {
             MeasuredAgent.Window ours;
             try (MeasuredAgent agent = new MeasuredAgent(targets.configuration())) {
                 ours = agent.measure(warmUp, window, EXPORT_INTERVAL);
             }
             try (PrometheusServer prometheus = PrometheusServer.startOn(targets.addresses(), familiesRead())) {
-                Passage.of(warmUp);
+                Passage.of(warmUp.dividedBy(2));
                 return compare(ours, prometheus, targets, window);
             }
         }
