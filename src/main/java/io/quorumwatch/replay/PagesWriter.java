@@ -51,7 +51,7 @@ final class PagesWriter implements Closeable {
         if (look.extra()) {
             json.writeBooleanField("extra", true);
         }
-        ProbeJson.write(json, look.probe());
+        ProbeJson.write(json, look.probe(), look.member().metrics());
         json.writeEndObject();
         json.writeRaw('\n');
     }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
@@ -18,7 +20,7 @@ final class ProbeJson {
 
     private ProbeJson() {}
 
-    static void write(JsonGenerator json, @Nullable ProbeResult probe) throws IOException {
+    static void write(JsonGenerator json, @Nullable ProbeResult probe, @Nullable URI url) throws IOException {
         if (probe == null) {
             return;
         }
@@ -37,7 +39,10 @@ final class ProbeJson {
         for (Map.Entry<String, Response> response : new TreeMap<>(probe.responses()).entrySet()) {
             json.writeObjectFieldStart(response.getKey());
             json.writeNumberField("status", response.getValue().status());
-            json.writeStringField("body", response.getValue().body());
+            String body = response.getValue().body();
+            json.writeStringField(
+                    "body",
+                    url == null || body.startsWith("{") ? Urls.scrubResponse(body, url) : Urls.scrub(body, url));
             writeFailure(json, response.getValue().failure());
             json.writeEndObject();
         }
