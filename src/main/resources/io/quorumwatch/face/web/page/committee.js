@@ -74,14 +74,7 @@ function restart(cluster, member, now, changed) {
     <p role="status">${advice && now - advice.at < ADVICE_SHOWN ? advice.text : nothing}</p>`;
 }
 
-const inWords = (advice) => {
-  if (!advice.safe) {
-    return `No: ${advice.blocking.join(', ') || advice.reason.replaceAll('-', ' ')}.`;
-  }
-  return advice.reason === 'already-down'
-    ? 'Yes. It is already down; start it.'
-    : `Yes${advice.leads ? ', but it is the leader, so expect an election' : ''}.`;
-};
+const inWords = (advice) => `${advice.safe ? 'Yes' : 'No'}. ${advice.message}`;
 
 /** Each row is what a member says of its links; a link may be up on one side only. */
 function links(cluster) {

@@ -1,0 +1,116 @@
+package io.quorumwatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.cli.CliHarness;
+import io.quorumwatch.cli.CliHarness.Ended;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.yaml.snakeyaml.Yaml;
+
+/** Checks the links and configuration examples of the README and the manual. */
+class ManualTest {
+
+    private static final Path README = Path.of("README.md");
+    private static final String CODE_BLOCK = "(?s)```.*?```";
+    private static final String CLUSTER =
+            "clusters: [{name: kv, profile: etcd, members: [{metrics: 'http://127.0.0.1:1'}]}]\n";
+
+    @TempDir
+    private Path directory;
+
+    static List<Path> pages() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/docs"))) {
+            return Stream.concat(
+                            Stream.of(README),
+                            files.filter(file -> file.toString().endsWith(".md"))
+                                    .sorted())
+                    .toList();
+        }
+    }
+
+    @Test
+    void theReadmeLinksToEveryPage() throws IOException {
+        assertThat(Files.readString(README))
+                .contains(pages().stream().skip(1).map(page -> "(" + page + ")").toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void linksResolve(Path page) throws IOException {
+        for (String link :
+                find("]\\((?!https?:)([^)]+)\\)", Files.readString(page).replaceAll(CODE_BLOCK, ""))) {
+            String[] parts = link.split("#", 2);
+            Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+            assertThat(target).exists();
+            if (parts.length == 2) {
+                assertThat(anchors(target)).as(link).contains(parts[1]);
+            }
+        }
+    }
+
+    /** A profile example is loaded by the next configuration example that has {@code profile-files}. */
+    @ParameterizedTest
+    @MethodSource("pages")
+    void configurationExamplesLoad(Path page) throws IOException {
+        String profile = "";
+        for (String example : find("(?s)```yaml\n(.*?)```", Files.readString(page))) {
+            assertThat(new Yaml().loadAll(example)).doesNotContainNull();
+            List<String> keys = find("(?m)^([a-z-]+):", example);
+            if (keys.contains("extends")) {
+                profile = example;
+            } else if (Stream.of("clusters", "agent", "http", "notify", "maintenance")
+                    .anyMatch(keys::contains)) {
+                Ended checked = check(keys.contains("clusters") ? example : example + CLUSTER, profile);
+                assertThat(checked.code()).as(checked.err()).isZero();
+            }
+        }
+    }
+
+    private Ended check(String example, String profile) throws IOException {
+        String config = example.replaceAll("(-files?: \\[?)[\\w./-]*/", "$1");
+        for (String setting : find("([a-z-]+-files?: \\[?[\\w.-]+)", config)) {
+            String[] keyAndFile = setting.split(": \\[?", 2);
+            Path shipped = Path.of("conf/profiles", keyAndFile[1]);
+            String content = switch (keyAndFile[0]) {
+                case "ca-file", "cert-file" -> Files.readString(Path.of("src/test/resources/tls/member.pem"));
+                case "key-file" -> Files.readString(Path.of("src/test/resources/tls/member.key"));
+                case "url-file" -> "https://example.org/" + keyAndFile[1];
+                case "profile-files" -> Files.exists(shipped) ? Files.readString(shipped) : profile;
+                default -> "# placeholder";
+            };
+            Files.writeString(directory.resolve(keyAndFile[1]), content);
+        }
+        return CliHarness.ofProgram()
+                .run(
+                        "check",
+                        "--config",
+                        Files.writeString(directory.resolve("quorumwatch.yaml"), config)
+                                .toString());
+    }
+
+    private static List<String> anchors(Path page) throws IOException {
+        return find("(?m)^#+ (.*)", Files.readString(page).replaceAll(CODE_BLOCK, "")).stream()
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+
+    private static List<String> find(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}
