@@ -131,7 +131,7 @@ final class BackfillMeasure implements Measure {
                         "mock nodes: 2 s blocks, saturated blooms, a message every 10 blocks, 50 ms latency, ranges of at most 1,000"),
                 Row.withGoal(
                         "forged message at the head during the backfill",
-                        figures.medianAndWorstMillis(),
+                        figures.medianAndWorstMillis() + "; first after start-up " + delays.get(0) + " ms",
                         "≤ 3 polls (6 s)",
                         figures.largest() <= 3.0 * POLL.toMillis(),
                         figures.count() + " messages, from the block's timestamp until the API lists it as invalid"));

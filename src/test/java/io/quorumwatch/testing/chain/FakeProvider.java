@@ -38,6 +38,11 @@ public final class FakeProvider implements AutoCloseable {
     }
 
     private synchronized void respond(FakeNode node, String body, HttpServerResponse response) {
+        if (body.isEmpty()) {
+            // The agent's connection probe.
+            var unused = response.setStatusCode(405).end();
+            return;
+        }
         if (mining) {
             node.chain.mineUntil(Instant.now());
         }
