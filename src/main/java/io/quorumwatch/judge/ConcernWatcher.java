@@ -11,7 +11,6 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Instants;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PauseDetector;
@@ -23,12 +22,10 @@ import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -52,15 +49,12 @@ public abstract class ConcernWatcher extends VerticleBase {
     private final PauseDetector ownPause = new PauseDetector(HEARTBEAT_STEP);
     private final Function<WatchPlan, Rules> rules;
     private final Map<String, JudgedCluster> clusters = new HashMap<>();
-    private final TreeSet<JudgedCluster> deadlines =
-            new TreeSet<>(Comparator.comparing(JudgedCluster::queuedFor).thenComparing(JudgedCluster::verdicts));
+    private final DeadlineQueue deadlines = new DeadlineQueue();
     private final List<WatchPlan> initialPlans;
     /** Every watched cluster, including those that have no condition of this concern. */
     private Map<String, WatchPlan> plans = Map.of();
 
     private boolean sharedState;
-    private @Nullable Alarm alarm;
-    private Instant armedFor = Instant.MAX;
 
     /** What stood in clusters that will be judged anew, by an agent before this one or by other rules, and when that was. */
     private Map<String, List<Verdict>> stood = Map.of();
@@ -101,7 +95,7 @@ public abstract class ConcernWatcher extends VerticleBase {
     public final Future<?> start() {
         VerdictBatches.register(vertx.eventBus());
         Timers timers = Timers.of(vertx);
-        alarm = new Alarm(timers, clock, this::ring);
+        deadlines.start(timers, clock, this::ring);
         heartbeat = new PollLoop(timers, clock, HEARTBEAT_STEP, tick -> beat());
         heartbeat.start(PollLoop.phaseOf(getClass().getSimpleName(), HEARTBEAT_STEP));
         doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, message -> doubt(message.body()));
@@ -110,16 +104,13 @@ public abstract class ConcernWatcher extends VerticleBase {
 
     @Override
     public final Future<?> stop() {
-        if (alarm != null) {
-            alarm.cancel();
-        }
+        deadlines.stop();
         if (heartbeat != null) {
             heartbeat.stop();
         }
         List<Future<Void>> closing = new ArrayList<>();
         clusters.values().forEach(watched -> closing.add(watched.unregister()));
         clusters.clear();
-        deadlines.clear();
         if (doubts != null) {
             closing.add(doubts.unregister());
         }
@@ -268,19 +259,7 @@ public abstract class ConcernWatcher extends VerticleBase {
     /** Asks those whose time has come, then waits for the next. */
     private void ring() {
         Instant now = now();
-        armedFor = Instant.MAX;
-        for (JudgedCluster watched : deadlines.stream()
-                .takeWhile(each -> !each.queuedFor().isAfter(now))
-                .limit(BATCH_SIZE)
-                .toList()) {
-            if (!watched.next().isAfter(now)) {
-                say(watched, watched.judge().judge(now), now);
-            }
-            enqueue(watched);
-        }
-        if (!deadlines.isEmpty()) {
-            arm(deadlines.first().queuedFor());
-        }
+        deadlines.drain(now, BATCH_SIZE, watched -> say(watched, watched.judge().judge(now), now));
     }
 
     private Future<Void> beat() {
@@ -317,24 +296,6 @@ public abstract class ConcernWatcher extends VerticleBase {
 
     private void say(JudgedCluster watched, List<Verdict> verdicts, Instant now) {
         VerdictBatches.publish(vertx.eventBus(), verdicts);
-        Instant next = watched.lookAhead(now);
-        if (next.isBefore(watched.queuedFor())) {
-            enqueue(watched);
-            arm(next);
-        }
-    }
-
-    private void enqueue(JudgedCluster watched) {
-        deadlines.remove(watched);
-        watched.queueFor(watched.next());
-        deadlines.add(watched);
-    }
-
-    /** Only ever moves the alarm forward: one that rings too early finds nothing due and sets itself anew. */
-    private void arm(Instant next) {
-        if (alarm != null && next.isBefore(armedFor)) {
-            armedFor = next;
-            alarm.set(next);
-        }
+        deadlines.update(watched, now);
     }
 }

@@ -1,0 +1,76 @@
+package io.quorumwatch.judge;
+
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Orders a watcher's clusters by their next deadline, with one timer for the earliest. */
+final class DeadlineQueue {
+
+    private final TreeSet<JudgedCluster> queue =
+            new TreeSet<>(Comparator.comparing(JudgedCluster::queuedFor).thenComparing(JudgedCluster::verdicts));
+    private @Nullable Alarm alarm;
+    private Instant armedFor = Instant.MAX;
+
+    /** Runs {@code onDue} at the earliest deadline; it must call {@link #drain}. */
+    void start(Timers timers, AgentClock clock, Runnable onDue) {
+        alarm = new Alarm(timers, clock, onDue);
+    }
+
+    void stop() {
+        if (alarm != null) {
+            alarm.cancel();
+        }
+        queue.clear();
+    }
+
+    /** Only moves a deadline earlier. One that became later is requeued when its old time arrives. */
+    void update(JudgedCluster cluster, Instant now) {
+        Instant next = cluster.lookAhead(now);
+        if (next.isBefore(cluster.queuedFor())) {
+            requeue(cluster);
+            arm(next);
+        }
+    }
+
+    void remove(JudgedCluster cluster) {
+        queue.remove(cluster);
+    }
+
+    /** Evaluates at most {@code limit} due clusters and sets the timer for the rest. */
+    void drain(Instant now, int limit, Consumer<JudgedCluster> evaluate) {
+        armedFor = Instant.MAX;
+        List<JudgedCluster> due = queue.stream()
+                .takeWhile(cluster -> !cluster.queuedFor().isAfter(now))
+                .limit(limit)
+                .toList();
+        for (JudgedCluster cluster : due) {
+            if (!cluster.next().isAfter(now)) {
+                evaluate.accept(cluster);
+            }
+            requeue(cluster);
+        }
+        if (!queue.isEmpty()) {
+            arm(queue.first().queuedFor());
+        }
+    }
+
+    private void requeue(JudgedCluster cluster) {
+        queue.remove(cluster);
+        cluster.queueFor(cluster.next());
+        queue.add(cluster);
+    }
+
+    private void arm(Instant next) {
+        if (alarm != null && next.isBefore(armedFor)) {
+            armedFor = next;
+            alarm.set(next);
+        }
+    }
+}
