@@ -66,7 +66,17 @@ class ArchitectureTest {
     @Test
     void theDataGoOneWay() {
         onlyKnows("source", "bus", "config", "disk", "time");
-        onlyKnows("profile", "bus", "catalogue", "config", "desk.diagnosis", "desk.evidence", "judge", "source", "state", "time");
+        onlyKnows(
+                "profile",
+                "bus",
+                "catalogue",
+                "config",
+                "desk.diagnosis",
+                "desk.evidence",
+                "judge",
+                "source",
+                "state",
+                "time");
         onlyKnows("state", "bus", "catalogue", "config", "time");
         onlyKnows("judge", "state", "bus", "catalogue", "config", "time");
         onlyKnows("desk", "state", "bus", "catalogue", "config", "disk", "time");

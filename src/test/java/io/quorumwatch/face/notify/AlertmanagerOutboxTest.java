@@ -146,6 +146,17 @@ class AlertmanagerOutboxTest {
     }
 
     @Test
+    void onlyAlertsAboutAUniverseShareTheScopeLabel() {
+        outbox.hear(Trouble.in("a", 0, IncidentState.OPENED, firing("universe-incident", Severity.PAGE)));
+        outbox.hear(Trouble.in("b", 0, IncidentState.OPENED, firing("universe-incident", Severity.PAGE)));
+        outbox.hear(Trouble.in("c", 0, IncidentState.OPENED, firing("quorum-lost", Severity.PAGE)));
+        assertThat(told(0))
+                .filteredOn(alert -> "universe".equals(label(alert, "scope")))
+                .extracting(alert -> label(alert, "watched"))
+                .containsExactly("a", "b");
+    }
+
+    @Test
     void aPageThatTheUniverseSpeaksForIsAWarning() {
         IncidentCondition held =
                 new IncidentCondition("round-stall", null, Severity.PAGE, START, true, HeldBackBy.UNIVERSE_INCIDENT);
