@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 /** {@code record}: writes down what an agent would see, for {@code replay}. */
 @Command(
         description = {
-            "Records every member's metrics, probe results and logs for 'replay', until stopped.",
+            "Record every member's metrics, probe results and logs for 'replay', until stopped.",
             "A single cluster is recorded into DIR, several into DIR/CLUSTER."
                     + " Credentials are not recorded. Discovery runs once, at the start."
         },

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code safe-to-restart}: the restart advice of a running agent as an exit code, for rolling-restart scripts. */
 @Command(
-        description = "Checks whether a member can be restarted without interrupting its cluster.",
+        description = "Check whether a member can be restarted without interrupting its cluster.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
