@@ -65,6 +65,7 @@ final class MemberProber {
     private boolean suspended;
     private boolean stopped;
     private int skipped;
+    private boolean refreshRequested;
 
     /** {@code onChange} runs when probes start or stop failing, and for the first result after an outage. */
     MemberProber(Settings settings, Target target, AgentClock clock, Runnable onChange, Supplier<Duration> backlog) {
@@ -94,6 +95,12 @@ final class MemberProber {
         requested = promise;
         scheduleNext();
         return promise.future();
+    }
+
+    /** Like {@link #probeSoon}, but the result counts even if the agent is overloaded. */
+    Future<Void> refresh() {
+        refreshRequested = true;
+        return probeSoon();
     }
 
     /** Suspends periodic probes while scrapes fail: each of those already opens a new connection. */
@@ -134,13 +141,15 @@ final class MemberProber {
     private void start() {
         Promise<Void> waiting = requested;
         requested = null;
+        boolean isRefresh = refreshRequested;
+        refreshRequested = false;
         startedNanos = clock.nanos();
         timer.setIn(settings.timeout());
         running = new Probe(settings.connector(), target, settings.plan(), session, clock.wall());
         var unused = running.run().onSuccess(result -> {
             running = null;
-            // A caller that waits for the result, such as restart advice, must see the timeout.
-            if (waiting != null || !timedOut(result) || !isOverloaded()) {
+            // Restart advice fails closed, so it must see the timeout.
+            if (isRefresh || !timedOut(result) || !isOverloaded()) {
                 store(result);
             }
             scheduleNext();

@@ -107,7 +107,7 @@ final class WatchedMember implements MemberClient.Listener {
 
     /** Probes and then scrapes. A member that times out is skipped, because extra scrapes would crowd out those that count as failures. */
     Future<Void> refresh() {
-        return timesOut() ? Future.succeededFuture() : prober.probeSoon().compose(probed -> scrapeSoon());
+        return timesOut() ? Future.succeededFuture() : prober.refresh().compose(probed -> scrapeSoon());
     }
 
     void stop() {
