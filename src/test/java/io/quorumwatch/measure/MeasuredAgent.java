@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** The packaged agent, with timeouts that suit a large fleet. It honours {@code QUORUMWATCH_JAVA_OPTIONS}, for profiling. */
 final class MeasuredAgent implements AutoCloseable {
 
-    static final Duration TIMEOUT = Duration.ofMinutes(5);
+    static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final WorkDirectory files = WorkDirectory.create("measured");
     private final ScheduledExecutorService scraper = Executors.newSingleThreadScheduledExecutor();

@@ -196,8 +196,11 @@ public final class MemberDiscovery extends VerticleBase {
     }
 
     private void sourcesChanged(String cluster) {
-        if (Objects.requireNonNull(clusters.get(cluster)).sources().asked()) {
-            unanswered.remove(cluster);
+        if (Objects.requireNonNull(clusters.get(cluster)).sources().asked()
+                && unanswered.remove(cluster)
+                && first != null) {
+            // A large fleet takes a while to read, so the timeout applies to a lack of progress.
+            Objects.requireNonNull(patience).setIn(settings.firstWithin());
         }
         if (changed.isEmpty()) {
             Objects.requireNonNull(batch).setIn(BATCH_WINDOW);
