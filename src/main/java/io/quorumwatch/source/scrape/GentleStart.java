@@ -35,6 +35,9 @@ final class GentleStart {
     /** A large fleet starts in larger batches, so that its last cluster does not wait for minutes. */
     private static final int MAX_BATCHES = 25;
 
+    /** The longest wait between two batches, however late the timers are. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(3);
+
     private final AgentClock clock;
     private final Alarm next;
     private final Deque<Supplier<Future<Void>>> waiting = new ArrayDeque<>();
@@ -42,6 +45,7 @@ final class GentleStart {
     private final Promise<Void> done = Promise.promise();
     private long dueNanos;
     private int waits;
+    private long batchStartedNanos;
     private int batchSize = AT_ONCE;
 
     GentleStart(Timers timers, AgentClock clock) {
@@ -66,7 +70,7 @@ final class GentleStart {
 
     private void goOn() {
         boolean late = clock.nanos() - dueNanos > LATE.toNanos();
-        if (late && waits < MOST_WAITS) {
+        if (late && waits < MOST_WAITS && clock.nanos() - batchStartedNanos < MAX_DELAY.toNanos()) {
             waits++;
             putOff();
         } else {
@@ -76,6 +80,7 @@ final class GentleStart {
     }
 
     private void startSome() {
+        batchStartedNanos = clock.nanos();
         for (int i = 0; i < batchSize && !waiting.isEmpty(); i++) {
             started.add(waiting.remove().get());
         }
