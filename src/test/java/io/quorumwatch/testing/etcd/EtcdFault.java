@@ -78,7 +78,7 @@ public enum EtcdFault {
 
     private static Closeable addMember(EtcdCluster etcd, int through, boolean learner) {
         String request = "{\"peerURLs\":[\"http://127.0.0.1:%d\"],\"isLearner\":%b}"
-                .formatted(FreePorts.take(1).get(0), learner);
+                .formatted(FreePorts.takeStable(1).get(0), learner);
         String id = etcd.call(through, "/v3/cluster/member/add", request)
                 .at("/member/ID")
                 .asText();

@@ -16,7 +16,7 @@ import java.util.Random;
 
 /**
  * Injects seeded random faults into real etcd and compares an agent with a client that writes over new connections.
- * Right after each fault and each repair it asks to restart a member, and does so if the agent approves.
+ * During each fault and after each repair it asks to restart a member, and does so if the agent approves.
  */
 public final class RandomFaultRun {
 
@@ -32,6 +32,7 @@ public final class RandomFaultRun {
     private final WatchedEtcd watched;
     private final EtcdCluster etcd;
     private final Random random;
+    private final boolean historyBlocksRestarts;
     private final Duration allowedDelay;
     private final Agreement agreement;
     private final List<String> unsafeRestarts = new ArrayList<>();
@@ -46,6 +47,7 @@ public final class RandomFaultRun {
     private RandomFaultRun(WatchedEtcd watched, long seed, Duration allowedDelay) {
         this.watched = watched;
         this.etcd = watched.etcd();
+        this.historyBlocksRestarts = seed % 2 != 0;
         this.random = new Random(seed);
         this.allowedDelay = allowedDelay;
         this.agreement = new Agreement(allowedDelay);
@@ -82,20 +84,28 @@ public final class RandomFaultRun {
         phase = name + ", " + fault;
         Closeable repair = fault.inject(etcd, leader, follower);
         // Restarting the member that the fault spared is the most likely to stop writes.
-        restartIfApproved(3 - leader - follower);
+        int spared = 3 - leader - follower;
+        // Asking triggers a probe, so half of the faults are left to the periodic ones.
+        if (random.nextBoolean()) {
+            restartIfApproved(spared);
+        }
         observe(hold, false);
+        restartIfApproved(spared);
         phase += ", repaired";
         repair.close();
         restartIfApproved(random.nextInt(3));
         observe(hold.dividedBy(4), true);
+        if (!historyBlocksRestarts) {
+            // Restart at the first approval after the repair, as a rolling-restart script would.
+            int next = random.nextInt(3);
+            int before = approved;
+            Duration deadline = elapsed().plus(hold);
+            while (approved == before && isBefore(deadline)) {
+                restartIfApproved(next);
+            }
+        }
         for (int member = 0; member < 3; member++) {
             etcd.call(member, "/v3/kv/range", "{\"key\":\"aw==\"}");
-        }
-        // A refusal must not merely be left over from the previous fault.
-        Duration settled = elapsed().plus(hold);
-        while (isBefore(settled)
-                && !watched.health().json().path("status").asText().equals("ready")) {
-            sample();
         }
     }
 

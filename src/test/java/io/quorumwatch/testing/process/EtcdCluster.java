@@ -144,6 +144,10 @@ public final class EtcdCluster implements AutoCloseable {
     @CanIgnoreReturnValue
     public JsonNode call(int index, String path, String json) {
         return Eventually.found(path + " " + json, Waiting.LIMIT, () -> {
+            if (!process(index).alive()) {
+                throw new AssertionError(
+                        member(index).name() + " exited: " + process(index).output());
+            }
             HttpProbe.Answer answer = member(index).http().post(path, json);
             if (answer.status() != 200) {
                 throw new AssertionError(answer.body());
@@ -216,7 +220,7 @@ public final class EtcdCluster implements AutoCloseable {
     }
 
     private static List<Member> placed(int size) {
-        List<Integer> ports = FreePorts.take(2 * size);
+        List<Integer> ports = FreePorts.takeStable(2 * size);
         List<Member> members = new ArrayList<>();
         for (int index = 0; index < size; index++) {
             members.add(new Member(
