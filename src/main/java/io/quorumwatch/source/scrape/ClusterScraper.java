@@ -32,6 +32,9 @@ final class ClusterScraper extends VerticleBase {
     /** A shorter backlog never skips a scrape, however short the interval. */
     private static final long MIN_BACKLOG_MILLIS = 500;
 
+    /** Stays below the lag that counts as a pause, because a pause makes every cluster re-evaluate. */
+    private static final long MAX_BACKLOG_MILLIS = 1000;
+
     private ClusterConfig cluster;
     private ReadingOutlet outlet;
     private @Nullable RpcFollower follower;
@@ -156,7 +159,9 @@ final class ClusterScraper extends VerticleBase {
     /** Only begins the looks: if it waited for them, the slowest member would delay the others' next tick. */
     private Future<?> tick(PollLoop.Tick tick) {
         if (outlet.observer().backlog().toMillis()
-                > Math.max(MIN_BACKLOG_MILLIS, cluster.pollEvery().toMillis() / 2)) {
+                > Math.max(
+                        MIN_BACKLOG_MILLIS,
+                        Math.min(MAX_BACKLOG_MILLIS, cluster.pollEvery().toMillis() / 2))) {
             return Future.succeededFuture();
         }
         members.forEach(WatchedMember::look);

@@ -143,13 +143,14 @@ final class MemberProber {
         requested = null;
         boolean isRefresh = refreshRequested;
         refreshRequested = false;
+        boolean startedOverloaded = isOverloaded();
         startedNanos = clock.nanos();
         timer.setIn(settings.timeout());
         running = new Probe(settings.connector(), target, settings.plan(), session, clock.wall());
         var unused = running.run().onSuccess(result -> {
             running = null;
             // Restart advice fails closed, so it must see the timeout.
-            if (isRefresh || !timedOut(result) || !isOverloaded()) {
+            if (isRefresh || !timedOut(result) || !(startedOverloaded || isOverloaded() || deadlineFiredLate())) {
                 store(result);
             }
             scheduleNext();
@@ -163,8 +164,14 @@ final class MemberProber {
         return backlog.get().compareTo(OVERLOADED) > 0;
     }
 
+    /** After a garbage collection pause, deadlines fire before any backlog has been measured. */
+    private boolean deadlineFiredLate() {
+        return clock.nanos() - startedNanos
+                > settings.timeout().plus(OVERLOADED).toNanos();
+    }
+
     private boolean skipsForOverload() {
-        skipped = skipped < MAX_SKIPPED && isOverloaded() ? skipped + 1 : 0;
+        skipped = skipped < MAX_SKIPPED && !failed(latest) && isOverloaded() ? skipped + 1 : 0;
         return skipped > 0;
     }
 
