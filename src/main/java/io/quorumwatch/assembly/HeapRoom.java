@@ -6,7 +6,7 @@ public final class HeapRoom {
     private static final long MEGABYTE = 1024 * 1024;
 
     /** The state of one etcd member, its share of a /metrics response, and headroom for the garbage collector. */
-    private static final long MEMBER_BYTES = 128 * 1024;
+    private static final long MEMBER_BYTES = 160 * 1024;
 
     private static final long BASE_BYTES = 64 * MEGABYTE;
 

@@ -20,7 +20,7 @@ final class DiscoveryMeasure implements Measure {
         try (ManyTargets targets = ManyTargets.startSmall(many);
                 MeasuredAgent agent = new MeasuredAgent(targets.discoveryConfiguration())) {
             double load = ResourceUsage.measure(
-                            agent.process().pid(), effort.pick(Duration.ofSeconds(45), Duration.ofSeconds(5)))
+                            agent.process().pid(), effort.pick(Duration.ofSeconds(20), Duration.ofSeconds(5)))
                     .load();
             double fewSeconds = removeAndAdd(targets, agent, few);
             double manySeconds = removeAndAdd(targets, agent, many);

@@ -15,12 +15,10 @@ final class FleetMeasure implements Measure {
 
     @Override
     public List<Row> rows(Effort effort) {
-        Duration warmUp = effort.pick(Duration.ofMinutes(2), Duration.ofSeconds(20));
-        Run large = run(
-                effort.pick(3_334, 334),
-                warmUp.dividedBy(4),
-                effort.pick(Duration.ofMinutes(10), Duration.ofSeconds(30)));
-        Run small = run(effort.pick(334, 34), warmUp, warmUp.dividedBy(2));
+        Duration warmUp = effort.pick(Duration.ofSeconds(30), Duration.ofSeconds(10));
+        Run large = run(effort.pick(3_334, 334), warmUp, effort.pick(Duration.ofMinutes(10), Duration.ofSeconds(30)));
+        System.err.println(large.row().markdown() + " " + Figures.say(large.millisPerScrape(), 3) + " ms per scrape");
+        Run small = run(effort.pick(334, 34), warmUp, warmUp.multipliedBy(2));
         return List.of(
                 small.row(),
                 large.row(),
@@ -56,8 +54,8 @@ final class FleetMeasure implements Measure {
                                                 result.scrapes(),
                                                 result.pauses(),
                                                 result.usage().peakMegabytes()),
-                                "all up",
-                                result.membersUp() == targets.size(),
+                                "all up, ready",
+                                result.membersUp() == targets.size() && health.equals("ready"),
                                 "started in %.0f s; event loop lag p99 ≤ %.0f ms; load average %.1f"
                                         .formatted(
                                                 startSeconds,

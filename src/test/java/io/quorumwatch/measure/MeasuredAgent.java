@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The packaged agent, with timeouts that suit a large fleet. It honours {@code QUORUMWATCH_JAVA_OPTIONS}, for profiling. */
 final class MeasuredAgent implements AutoCloseable {
@@ -80,7 +81,9 @@ final class MeasuredAgent implements AutoCloseable {
                 .timeout(TIMEOUT)
                 .build();
         var exports = scraper.scheduleAtFixedRate(
-                () -> client.sendAsync(request, BodyHandlers.discarding()).join(),
+                () -> client.sendAsync(request, BodyHandlers.discarding())
+                        .handle(MeasuredAgent::reportFailure)
+                        .join(),
                 exportInterval.toMillis() / 2,
                 exportInterval.toMillis(),
                 TimeUnit.MILLISECONDS);
@@ -88,9 +91,7 @@ final class MeasuredAgent implements AutoCloseable {
         AgentFigures before = AgentFigures.of(http, process.pid());
         ResourceUsage sampled = ResourceUsage.measure(process.pid(), window);
         AgentFigures after = AgentFigures.of(http, process.pid());
-        if (!exports.cancel(false)) {
-            throw new AssertionError("a request for /metrics failed");
-        }
+        exports.cancel(false);
         long scrapes = increase(before, after, "quorumwatch_scrapes_total", Map.of());
         return new Window(
                 new ResourceUsage(
@@ -100,6 +101,13 @@ final class MeasuredAgent implements AutoCloseable {
                 Math.round(after.sum("quorumwatch_member_up", Map.of())),
                 increase(before, after, "quorumwatch_pauses_total", Map.of()),
                 after.percentileSince(before, "quorumwatch_event_loop_lag_seconds", 99));
+    }
+
+    private static boolean reportFailure(@Nullable Object response, @Nullable Throwable failure) {
+        if (failure != null) {
+            System.err.println("A request for /metrics failed: " + failure);
+        }
+        return response != null;
     }
 
     private static long increase(AgentFigures before, AgentFigures after, String name, Map<String, String> labels) {

@@ -4,7 +4,6 @@ import io.quorumwatch.face.log.Logging;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * Measures and prints the table. Arguments: {@code --quick} to measure for a short time only, and the names of measures, all when
@@ -37,16 +36,18 @@ final class Measurements {
             System.err.println("Unknown benchmark in " + wanted + "; available: " + names);
             System.exit(2);
         }
+        System.out.println("| Measure | Result | Target | Method |\n|---|---|---|---|");
         List<Row> rows = new ArrayList<>();
         for (Measure measure : ALL) {
             if (wanted.isEmpty() || wanted.contains(measure.name())) {
                 System.err.println("Running " + measure.name());
-                rows.addAll(rows(measure, effort));
+                for (Row row : rows(measure, effort)) {
+                    System.out.println(row.markdown());
+                    rows.add(row);
+                }
             }
         }
-        System.out.println(rows.stream()
-                .map(Row::markdown)
-                .collect(Collectors.joining("\n", "| Measure | Result | Target | Method |\n|---|---|---|---|\n", "")));
+
         System.exit(rows.stream().allMatch(Row::reached) ? 0 : 1);
     }
 

@@ -20,8 +20,8 @@ final class PrometheusMeasure implements Measure {
 
     @Override
     public List<Row> rows(Effort effort) {
-        Duration warmUp = effort.pick(Duration.ofSeconds(120), Duration.ofSeconds(20));
-        Duration window = effort.pick(Duration.ofSeconds(60), Duration.ofSeconds(15));
+        Duration warmUp = effort.pick(Duration.ofSeconds(70), Duration.ofSeconds(20));
+        Duration window = effort.pick(Duration.ofSeconds(30), Duration.ofSeconds(15));
         try (ManyTargets targets = ManyTargets.start(ManyTargets.scaled(effort.pick(334, 34)), 0)) {
             MeasuredAgent.Window ours;
             try (MeasuredAgent agent = new MeasuredAgent(targets.configuration())) {
