@@ -26,13 +26,13 @@ class SuccessiveFaultsTest {
         "KILL, server-2, 45, 60, PARTITION, server-1, network-partition",
         "KILL, server-2, 45, 60, SLOW, server-2, member-starved",
         "KILL, server-1, 45, 60, EXPIRE_TICKET, server-3, attestation-expired",
-        "KILL, server-2, 45, 60, STALL_ROUNDS, server-1, unknown",
+        "KILL, server-2, 45, 60, STALL_ROUNDS, server-1, partial-missing",
         "KILL, server-2, 45, 60, NO_PARTICIPANTS, , clients-absent",
         "RESTART, server-1, 45, 60, PAUSE, server-1, member-frozen",
         "PAUSE, server-1, 45, 60, PARTITION, server-2, network-partition",
-        "EXPIRE_TICKET, server-3, 45, 60, STALL_ROUNDS, server-1, unknown",
+        "EXPIRE_TICKET, server-3, 45, 60, STALL_ROUNDS, server-1, partial-missing",
         "EXPIRE_TICKET, server-3, 45, 60, NO_PARTICIPANTS, , clients-absent",
-        "SLOW, server-2, 45, 60, STALL_ROUNDS, server-1, unknown"
+        "SLOW, server-2, 45, 60, STALL_ROUNDS, server-1, partial-missing"
     })
     void theSecondHasItsOwnCauseFirstWhileItLastsAndWhenItIsOver(
             Fault first,
