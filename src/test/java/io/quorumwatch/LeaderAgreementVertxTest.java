@@ -34,7 +34,8 @@ class LeaderAgreementVertxTest {
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
-            if (event.getMessage().equals("leader_changed")) {
+            if (event.getMessage().equals("leader_changed")
+                    && event.getKeyValuePairs().toString().contains("aliased")) {
                 logged.set(event.getKeyValuePairs().toString());
             }
         }
@@ -56,18 +57,18 @@ class LeaderAgreementVertxTest {
     @Test
     void allOutputsAgreeOnTheLeader(Vertx vertx, @TempDir Path directory) throws Exception {
         WholeAgent agent = new WholeAgent(vertx, directory);
-        agent.start("  - name: kv\n    profile: etcd\n    probe-every: off\n    members:\n" + member(vertx, "a", 1)
+        agent.start("  - name: aliased\n    profile: etcd\n    probe-every: off\n    members:\n" + member(vertx, "a", 1)
                 + member(vertx, "alias", 1) + member(vertx, "b", 2) + member(vertx, "c", 3));
 
         Eventually.passes("agreement", Waiting.LIMIT, () -> {
-            JsonObject api = json(agent, "/api/v1/clusters/kv");
+            JsonObject api = json(agent, "/api/v1/clusters/aliased");
             assertThat(api.getJsonArray("members")).allMatch(member -> ((JsonObject) member).getBoolean("up"));
             assertThat(api.getJsonArray("leaders")).containsExactly("a");
             assertThat(api.getInteger("votes")).isEqualTo(3);
-            assertThat(agent.get("/health/kv/leader").body()).contains("\"leaders\":[\"a\"]");
+            assertThat(agent.get("/health/aliased/leader").body()).contains("\"leaders\":[\"a\"]");
 
             MetricsPage metrics = MetricsPage.parse(agent.get("/metrics").body());
-            assertThat(metrics.value("quorumwatch_leaders", Map.of("watched", "kv")))
+            assertThat(metrics.value("quorumwatch_leaders", Map.of("watched", "aliased")))
                     .isEqualTo(1);
             assertThat(metrics.series("quorumwatch_member_role", Map.of("role", "leader")))
                     .filteredOn(series -> series.value() == 1)
@@ -75,11 +76,11 @@ class LeaderAgreementVertxTest {
                     .containsExactly("a");
             assertThat(logged.get()).contains("new=\"a\"");
 
-            assertThat(json(agent, "/api/v1/clusters/kv/safe-to-restart?member=a")
+            assertThat(json(agent, "/api/v1/clusters/aliased/safe-to-restart?member=a")
                             .getMap())
                     .containsEntry("leads", true)
                     .containsEntry("reason", "ambiguous-address");
-            assertThat(json(agent, "/api/v1/clusters/kv/safe-to-restart?member=b")
+            assertThat(json(agent, "/api/v1/clusters/aliased/safe-to-restart?member=b")
                             .getMap())
                     .containsEntry("leads", false)
                     .containsEntry("reason", "tolerated");

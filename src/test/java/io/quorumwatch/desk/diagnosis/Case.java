@@ -206,7 +206,7 @@ public final class Case {
         state.restarts = false;
         var unused = file.read(reading);
         agentState = agentState.with(reading);
-        ledger.hear(agentState);
+        boolean unusedChange = ledger.hear(agentState);
     }
 
     private MemberReading page(String name, State state) {
