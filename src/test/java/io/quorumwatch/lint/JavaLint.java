@@ -57,6 +57,8 @@ public final class JavaLint {
         for (String directory : directories) {
             try (Stream<Path> files = Files.walk(Path.of(directory))) {
                 files.filter(file -> file.toString().endsWith(".java") && !excluded.contains(file))
+                        // One compilation cannot hold both the main and the test description of a package.
+                        .filter(file -> !(file.startsWith("src/test") && file.endsWith("package-info.java")))
                         .forEach(sources::add);
             }
         }
