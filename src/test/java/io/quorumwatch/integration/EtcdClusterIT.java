@@ -70,8 +70,12 @@ class EtcdClusterIT {
 
     @Test
     void seesAKilledLeaderItsSuccessorAndItsReturn() {
+        // Followers that report a leader make the cluster ready, possibly before the leader is scraped.
+        Eventually.passes(
+                "the leader is shown",
+                Waiting.LIMIT,
+                () -> assertThat(leads(etcd.awaitLeader(Waiting.LIMIT))).isTrue());
         String killed = etcd.awaitLeader(Waiting.LIMIT);
-        assertThat(leads(killed)).isTrue();
 
         etcd.kill(etcd.indexOf(killed));
 
