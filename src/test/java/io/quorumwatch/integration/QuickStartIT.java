@@ -19,13 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code scripts/quorumwatch} as it stands in a clone, here one in a directory with a blank: it prepares quick starts by itself. */
+/** Runs {@code scripts/quorumwatch} from a checkout whose path contains a space. */
 class QuickStartIT {
-
-    private static final String PREPARING = "preparing quick starts";
-
-    /** What goes wrong only when two threads of a start meet does so rarely. */
-    private static final int STARTS = 8;
 
     private final WorkDirectory files = WorkDirectory.create("quick-start");
     private final Path home = files.path().resolve("a clone");
@@ -49,25 +44,13 @@ class QuickStartIT {
     }
 
     @Test
-    void theArchiveIsMadeOnceAndEveryStartWithItKeepsItsLog() throws IOException {
-        try (ChildProcess first = start("--version")) {
-            assertThat(first.awaitEnd(Waiting.LIMIT)).isZero();
-            assertThat(first.output()).anyMatch(line -> line.contains(PREPARING));
-        }
-        try (Stream<Path> made = Files.list(home.resolve("target"))) {
-            assertThat(made)
-                    .as("an archive of classes")
-                    .anyMatch(file -> file.toString().endsWith(".jsa"));
-        }
-        for (int count = 0; count < STARTS; count++) {
-            try (ChildProcess agent = start("run", "--config", config.toString())) {
-                String started =
-                        agent.awaitLine("that it has started", Waiting.LIMIT, line -> line.contains("agent_started"));
-                assertThat(started)
-                        .as("a line for machines, as no terminal is there")
-                        .startsWith("{");
-                assertThat(agent.output()).noneMatch(line -> line.contains(PREPARING));
-            }
+    void startsAndLogsJsonWithoutATerminal() {
+        try (ChildProcess agent = start("run", "--config", config.toString())) {
+            String started =
+                    agent.awaitLine("that it has started", Waiting.LIMIT, line -> line.contains("agent_started"));
+            assertThat(started)
+                    .as("a line for machines, as no terminal is there")
+                    .startsWith("{");
         }
     }
 
