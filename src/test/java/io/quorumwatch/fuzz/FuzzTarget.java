@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.config.ConfigLoader;
@@ -19,9 +21,6 @@ import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.health.HealthParser;
 import io.quorumwatch.source.logs.line.LineParser;
 import io.quorumwatch.source.logs.line.LogLine;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -151,6 +150,7 @@ enum FuzzTarget {
     };
 
     private static final int SMALL_CHUNK = 3;
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final ConfigVocabulary VOCABULARY =
             new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
 
@@ -164,8 +164,8 @@ enum FuzzTarget {
 
     private static boolean isJson(byte[] input) {
         try {
-            return Json.decodeValue(Buffer.buffer(input)) != null;
-        } catch (DecodeException e) {
+            return JSON.readTree(input).isObject();
+        } catch (IOException e) {
             return false;
         }
     }
