@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConcernJudge {
 
-    /** How often whoever lets it judge has what stands said again. */
+    /** The interval at which current verdicts are republished. */
     public static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
     /** The reason of the last verdict about a subject that is watched no more. */

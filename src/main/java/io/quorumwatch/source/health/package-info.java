@@ -1,7 +1,7 @@
 /**
  * What processes say of their own health, read as if it were a metrics page.
  *
- * <p>A report has one status for all, one for each component, and details. Whoever answers so
+ * <p>A report has one status for all, one for each component, and details. Any service that responds in this format
  * can be watched; this agent's own {@code /health} does, too.
  */
 @NullMarked
