@@ -4,6 +4,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.process.PrometheusServer;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /** CPU per scrape and resident memory against Prometheus. The two take turns on the same targets. */
 final class PrometheusMeasure implements Measure {
@@ -13,16 +14,24 @@ final class PrometheusMeasure implements Measure {
     /** Below this share of the scheduled scrapes, a side was overloaded and the comparison is void. */
     private static final double MIN_COMPLETED = 0.99;
 
+    private final String name;
+    private final IntFunction<ManyTargets> startClusters;
+
+    PrometheusMeasure(String name, IntFunction<ManyTargets> startClusters) {
+        this.name = name;
+        this.startClusters = startClusters;
+    }
+
     @Override
     public String name() {
-        return "prometheus";
+        return name;
     }
 
     @Override
     public List<Row> rows(Effort effort) {
         Duration warmUp = effort.pick(Duration.ofSeconds(70), Duration.ofSeconds(20));
         Duration window = effort.pick(Duration.ofSeconds(30), Duration.ofSeconds(15));
-        try (ManyTargets targets = ManyTargets.start(ManyTargets.scaled(effort.pick(334, 34)), 0)) {
+        try (ManyTargets targets = startClusters.apply(ManyTargets.scaled(effort.pick(334, 34)))) {
             MeasuredAgent.Window ours;
             try (MeasuredAgent agent = new MeasuredAgent(targets.configuration())) {
                 ours = agent.measure(warmUp, window, EXPORT_INTERVAL);

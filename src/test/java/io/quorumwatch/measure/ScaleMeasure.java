@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.List;
 
 /** Runs 10,000 discovered members for ten minutes and compares the CPU per scrape with that of 1,000. */
-final class FleetMeasure implements Measure {
+final class ScaleMeasure implements Measure {
 
     private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(60);
 
     @Override
     public String name() {
-        return "fleet";
+        return "scale";
     }
 
     @Override
@@ -18,7 +18,8 @@ final class FleetMeasure implements Measure {
         Duration warmUp = effort.pick(Duration.ofSeconds(30), Duration.ofSeconds(10));
         Run large = run(effort.pick(3_334, 334), warmUp, effort.pick(Duration.ofMinutes(10), Duration.ofSeconds(30)));
         System.err.println(large.row().markdown() + " " + Figures.say(large.millisPerScrape(), 3) + " ms per scrape");
-        Run small = run(effort.pick(334, 34), warmUp, warmUp.multipliedBy(2));
+        // With a tenth of the scrapes, JIT compilation takes longer to settle.
+        Run small = run(effort.pick(334, 34), warmUp.multipliedBy(6), warmUp.multipliedBy(2));
         return List.of(
                 small.row(),
                 large.row(),
