@@ -18,6 +18,9 @@ public final class TopicTable<T extends OnTopic> {
     private final List<T> entries = new ArrayList<>();
     private final List<T> unmodifiable = Collections.unmodifiableList(entries);
 
+    /** The condition of each entry. With thousands of clusters, every entry that a search reads is a CPU cache miss. */
+    private final List<String> conditions = new ArrayList<>();
+
     /** The entry on the topic; null when there is none. */
     public @Nullable T get(String condition, @Nullable String subject) {
         int place = place(condition, subject);
@@ -34,6 +37,7 @@ public final class TopicTable<T extends OnTopic> {
         int place = place(entry.condition(), entry.subject());
         if (place < 0) {
             entries.add(-place - 1, entry);
+            conditions.add(-place - 1, entry.condition());
         } else {
             entries.set(place, entry);
         }
@@ -41,7 +45,10 @@ public final class TopicTable<T extends OnTopic> {
 
     /** Removes the entries that match. */
     public void removeIf(Predicate<? super T> filter) {
-        entries.removeIf(filter);
+        if (entries.removeIf(filter)) {
+            conditions.clear();
+            entries.forEach(entry -> conditions.add(entry.condition()));
+        }
     }
 
     /** All entries in order; changes with the table. */
@@ -54,7 +61,7 @@ public final class TopicTable<T extends OnTopic> {
         int from = place(condition, null);
         from = from < 0 ? -from - 1 : from;
         int to = from;
-        while (to < entries.size() && entries.get(to).condition().equals(condition)) {
+        while (to < entries.size() && conditions.get(to).equals(condition)) {
             to++;
         }
         return unmodifiable.subList(from, to);
@@ -66,8 +73,10 @@ public final class TopicTable<T extends OnTopic> {
         int high = entries.size() - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            T entry = entries.get(middle);
-            int order = Topic.compare(entry.condition(), entry.subject(), condition, subject);
+            int order = conditions.get(middle).compareTo(condition);
+            if (order == 0) {
+                order = Topic.compare(condition, entries.get(middle).subject(), condition, subject);
+            }
             if (order == 0) {
                 return middle;
             }
