@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
@@ -38,6 +39,7 @@ final class ClusterScraper extends VerticleBase {
     private ClusterConfig cluster;
     private ReadingOutlet outlet;
     private @Nullable RpcFollower follower;
+    private final CheckpointExchange checkpoints;
     private final IntakePools pools;
     private final ScrapeSettings settings;
     private final AgentClock clock;
@@ -49,7 +51,13 @@ final class ClusterScraper extends VerticleBase {
             Connector connector, IntakePools.Kind pages, WatchedMember.Shared shared, PollLoop loop, Alarm deadline) {}
 
     ClusterScraper(
-            ClusterConfig cluster, ReadingOutlet outlet, IntakePools pools, ScrapeSettings settings, AgentClock clock) {
+            ClusterConfig cluster,
+            ReadingOutlet outlet,
+            IntakePools pools,
+            CheckpointExchange checkpoints,
+            ScrapeSettings settings,
+            AgentClock clock) {
+        this.checkpoints = checkpoints;
         this.cluster = cluster;
         this.outlet = outlet;
         this.pools = pools;
@@ -64,7 +72,7 @@ final class ClusterScraper extends VerticleBase {
             return startScraping();
         }
         outlet = outlet.filtered(follower::scraped);
-        return follower.start().compose(restored -> startScraping());
+        return follower.start(context, checkpoints).compose(restored -> startScraping());
     }
 
     private Future<?> startScraping() {
@@ -153,7 +161,7 @@ final class ClusterScraper extends VerticleBase {
         members.forEach(WatchedMember::stop);
         pools.leave(stopping.pages());
         Future<Void> closed = stopping.connector().close();
-        return follower == null ? closed : Future.join(closed, follower.stop());
+        return follower == null ? closed : Future.join(closed, follower.stop(checkpoints));
     }
 
     /** Only begins the looks: if it waited for them, the slowest member would delay the others' next tick. */

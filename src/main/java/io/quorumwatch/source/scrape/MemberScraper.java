@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.Timers;
@@ -37,6 +38,7 @@ public final class MemberScraper extends VerticleBase {
     private final ScrapeObserver observer;
     private final ScrapeSettings settings;
     private final IntakePools pools;
+    private final CheckpointExchange checkpoints = new CheckpointExchange();
     private final AgentClock clock;
     private final Map<String, Deployed> deployed = new HashMap<>();
     /** The changes that are under way; each waits for the one before. */
@@ -81,6 +83,11 @@ public final class MemberScraper extends VerticleBase {
         });
     }
 
+    /** Gives access to the checkpoints of the scraped clusters. */
+    public CheckpointExchange checkpoints() {
+        return checkpoints;
+    }
+
     private Future<Void> change(List<ClusterConfig> wanted) {
         Map<String, ClusterConfig> byName = new HashMap<>();
         wanted.forEach(cluster -> byName.put(cluster.name(), cluster));
@@ -123,7 +130,7 @@ public final class MemberScraper extends VerticleBase {
     private Future<Void> add(ClusterConfig cluster) {
         try {
             ReadingOutlet outlet = new ReadingOutlet(readers.apply(cluster), publisher, observer);
-            ClusterScraper scraper = new ClusterScraper(cluster, outlet, pools, settings, clock);
+            ClusterScraper scraper = new ClusterScraper(cluster, outlet, pools, checkpoints, settings, clock);
             return vertx.deployVerticle(scraper)
                     .onSuccess(id -> deployed.put(cluster.name(), new Deployed(cluster, scraper, id)))
                     .mapEmpty();
