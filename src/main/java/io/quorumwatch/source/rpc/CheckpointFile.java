@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** A file that is replaced atomically: after a crash it holds either the old or the new content. All methods block. */
 final class CheckpointFile implements AutoCloseable {
 
-    private static final long MAX_BYTES = 128L << 20;
+    static final int MAX_BYTES = 128 << 20;
 
     private final Path file;
     private final Path directory;

@@ -55,6 +55,11 @@ public final class Checkpointer {
                 .onSuccess(restored -> save());
     }
 
+    /** Starts persisting a session that was restored from elsewhere. */
+    public void startRestored() {
+        save();
+    }
+
     private void restore() {
 
         try {

@@ -4,12 +4,14 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.source.rpc.Checkpointer;
 import io.quorumwatch.source.rpc.Lane;
 import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -42,6 +44,7 @@ final class RpcFollower {
     private final Alarm dispatch;
     private final List<LaneClient> lanes = new ArrayList<>();
     private boolean dispatchPending;
+    private final String name;
 
     private RpcFollower(
             Vertx vertx,
@@ -51,6 +54,7 @@ final class RpcFollower {
             ScrapeSettings settings,
             AgentClock clock) {
         this.session = session;
+        name = cluster.name();
         this.clock = clock;
         coordinator = new RpcCoordinator(session, settings.keptBytes() > 0, clock);
         Path file = session.checkpointFile();
@@ -69,13 +73,31 @@ final class RpcFollower {
         return session == null ? null : new RpcFollower(vertx, session, cluster, reader, settings, clock);
     }
 
-    /** Restores the checkpoint. Scraping must wait for it. */
-    Future<Void> start() {
+    /** Restores the checkpoint of another agent, or else the local one. Scraping must wait for it. */
+    Future<Void> start(Context context, CheckpointExchange exchange) {
         session.begin(clock.wall());
-        return checkpointer == null ? Future.succeededFuture() : checkpointer.start();
+        return exchange.restore(name, context, session)
+                .compose(this::startCheckpointer)
+                .andThen(started -> {
+                    if (started.succeeded()) {
+                        exchange.register(name, context, session);
+                    }
+                });
     }
 
-    Future<?> stop() {
+    private Future<Void> startCheckpointer(boolean restored) {
+        if (checkpointer == null) {
+            return Future.succeededFuture();
+        }
+        if (restored) {
+            checkpointer.startRestored();
+            return Future.succeededFuture();
+        }
+        return checkpointer.start();
+    }
+
+    Future<?> stop(CheckpointExchange exchange) {
+        exchange.unregister(name);
         retain(List.of());
         dispatch.cancel();
         intakes.close();
