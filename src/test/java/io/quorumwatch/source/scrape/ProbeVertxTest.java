@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Probes against a mock member. */
 @ExtendWith(VertxExtension.class)
-class ProbeVertxTest {
+class ProbeVertxTest implements ScrapeObserver {
 
     private static final String MEMBERS = "{\"header\":{},\"members\":[{\"ID\":\"1\",\"name\":\"a\"}]}";
 
@@ -46,6 +46,17 @@ class ProbeVertxTest {
     private ClusterOptions options = ClusterOptions.DEFAULTS.withProbeEvery(Duration.ofHours(1));
     private Access access = Access.PLAIN;
     private Duration timeout = Waiting.LIMIT;
+    private volatile Duration backlog = Duration.ZERO;
+
+    @Override
+    public void looked(Look look, long bytes, Duration took) {
+        scrapes.add(look);
+    }
+
+    @Override
+    public Duration backlog() {
+        return backlog;
+    }
 
     @Test
     void theFirstReadingIncludesAProbeBelowTheProxyPrefix(Vertx vertx) throws Exception {
@@ -137,6 +148,21 @@ class ProbeVertxTest {
                                 && reading.status().connection().failure() == ScrapeFailure.TIMEOUT));
     }
 
+    @Test
+    void anOverloadedAgentReportsAProbeTimeoutOnlyForARefresh(Vertx vertx) throws Exception {
+        options = options.withReconnectEvery(Duration.ofMillis(50));
+        timeout = Duration.ofSeconds(3);
+        backlog = Duration.ofMillis(300);
+        watch(vertx, "zipnet", request -> Future.succeededFuture());
+
+        Eventually.passes(
+                "a second probe", Waiting.LIMIT, () -> assertThat(requests).hasSizeGreaterThan(1));
+        assertThat(readings).noneMatch(reading -> reading.status().connectionFailed());
+
+        await(vertx.eventBus().request(Addresses.refresh("kv"), null));
+        assertThat(readings).anyMatch(reading -> reading.status().connectionFailed());
+    }
+
     /** Returns after the first reading; the next tick is an hour away. */
     private void watch(Vertx vertx, String profile, Function<HttpServerRequest, Future<Void>> probes) throws Exception {
         int port = await(vertx.createHttpServer()
@@ -169,11 +195,7 @@ class ProbeVertxTest {
                 List.of(member),
                 null);
         MemberScraper scraper = new MemberScraper(
-                Profiles.load()::readerFor,
-                readings::add,
-                (look, bytes, took) -> scrapes.add(look),
-                ScrapeFixture.SETTINGS,
-                new SystemClock());
+                Profiles.load()::readerFor, readings::add, this, ScrapeFixture.SETTINGS, new SystemClock());
         await(vertx.deployVerticle(scraper));
         await(scraper.apply(List.of(cluster.withOptions(options))));
         Eventually.passes(
