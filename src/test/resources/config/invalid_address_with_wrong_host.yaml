@@ -2,4 +2,4 @@ clusters:
   - name: kv
     profile: etcd
     members:
-      - {name: m0, metrics: "http://my_host:2379/metrics"}
+      - {name: m0, metrics: "http://my!host:2379/metrics"}

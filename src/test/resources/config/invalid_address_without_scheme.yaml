@@ -2,4 +2,4 @@ clusters:
   - name: kv
     profile: etcd
     members:
-      - {name: m0, metrics: "127.0.0.1:2379"}
+      - {name: m0, metrics: "127.0.0.1"}

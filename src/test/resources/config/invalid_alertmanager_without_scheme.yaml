@@ -1,5 +1,5 @@
 notify:
-  alertmanagers: [alerts.internal:9093]
+  alertmanagers: [alerts.internal]
 clusters:
   - name: kv
     profile: etcd

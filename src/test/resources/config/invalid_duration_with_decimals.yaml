@@ -3,4 +3,4 @@ clusters:
     profile: etcd
     members:
       - {name: m0, metrics: "http://127.0.0.1:2379"}
-    poll-every: 1.5s
+    poll-every: 1,5s

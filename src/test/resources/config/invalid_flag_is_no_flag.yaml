@@ -3,4 +3,4 @@ clusters:
     profile: etcd
     members:
       - {name: m0, metrics: "http://127.0.0.1:2379"}
-    critical: yes
+    critical: maybe

@@ -1,5 +1,5 @@
 http:
-  listen: :9745
+  listen: "9745"
 clusters:
   - name: kv
     profile: etcd

@@ -4,4 +4,4 @@ clusters:
     members:
       - {name: m0, metrics: "http://127.0.0.1:2379"}
     poll-every: 1s
-    scrape-timeout: 1s
+    scrape-timeout: 2s

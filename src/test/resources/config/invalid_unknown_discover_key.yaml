@@ -4,4 +4,4 @@ clusters:
     members:
       - {name: m0, metrics: "http://127.0.0.1:2379"}
     discover:
-      file_sd: [targets.json]
+      fileSd: [targets.json]

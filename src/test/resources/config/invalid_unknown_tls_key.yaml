@@ -3,4 +3,4 @@ clusters:
     profile: etcd
     members:
       - {name: m0, metrics: "https://127.0.0.1:2379"}
-    tls: {ca_file: ca.pem}
+    tls: {caFile: ca.pem}

@@ -2,6 +2,7 @@ package io.quorumwatch.catalogue;
 
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.UrlHost;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -124,8 +125,9 @@ public final class ConditionText {
     private String host(String subject) {
         for (MemberConfig member : plan.members()) {
             URI address = member.metrics();
-            if (member.name().equals(subject) && address != null && address.getHost() != null) {
-                return address.getHost();
+            String host = address == null ? null : UrlHost.host(address);
+            if (member.name().equals(subject) && host != null) {
+                return host;
             }
         }
         return "the host of " + subject;

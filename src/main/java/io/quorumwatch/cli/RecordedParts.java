@@ -46,7 +46,8 @@ record RecordedParts(List<ClusterConfig> clusters, List<Maintenance> maintenance
             checkVersion(part);
             Path config = file == null ? configIn(part) : file;
             boolean isForAll = file == null || part.equals(recording);
-            AgentConfig loaded = ConfigLoader.load(config, vocabulary);
+            AgentConfig loaded =
+                    file == null ? ConfigLoader.loadLiteral(config, vocabulary) : ConfigLoader.load(config, vocabulary);
             maintenance.addAll(loaded.maintenance());
             List<ClusterConfig> clusters = loaded.clusters().stream()
                     .filter(cluster -> isForAll || part.endsWith(cluster.name()))

@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,11 @@ public record AgentConfig(
         return new AgentConfig(agent, http, changed, clusters, maintenance);
     }
 
+    /** Returns a copy with other maintenance windows. */
+    public AgentConfig withMaintenance(List<Maintenance> changed) {
+        return new AgentConfig(agent, http, notification, clusters, changed);
+    }
+
     /** The keys whose new values have no effect before the next start of an agent that was started with this configuration. */
     public List<String> needingRestart(AgentConfig next) {
         List<String> keys = new ArrayList<>();
@@ -98,9 +104,16 @@ public record AgentConfig(
      * @param port the port to listen on; 0 picks one
      * @param webConfigFile TLS and basic authentication in the Prometheus exporter toolkit's format
      * @param enabled false if the agent starts no HTTP server
+     * @param externalUrl the base URL of links to the agent, without a trailing slash
+     * @param writeTokenFile the file with the bearer token for API writes; null if writes are disabled
      */
     public record HttpSettings(
-            String host, int port, @Nullable Path webConfigFile, boolean enabled) {
+            String host,
+            int port,
+            @Nullable Path webConfigFile,
+            boolean enabled,
+            @Nullable URI externalUrl,
+            @Nullable Path writeTokenFile) {
 
         /** No HTTP server ({@code listen: none}). */
         public static final HttpSettings DISABLED = new HttpSettings("127.0.0.1", 0, null, false);
@@ -108,6 +121,24 @@ public record AgentConfig(
         /** Creates the settings of an enabled server. */
         public HttpSettings(String host, int port, @Nullable Path webConfigFile) {
             this(host, port, webConfigFile, true);
+        }
+
+        /** Creates settings without an external URL and with API writes disabled. */
+        public HttpSettings(String host, int port, @Nullable Path webConfigFile, boolean enabled) {
+            this(host, port, webConfigFile, enabled, null, null);
+        }
+
+        /** Returns the settings of an enabled server on another address. */
+        public HttpSettings withListen(String newHost, int newPort) {
+            return new HttpSettings(newHost, newPort, webConfigFile, true, externalUrl, writeTokenFile);
+        }
+
+        public HttpSettings withExternalUrl(@Nullable URI url) {
+            return new HttpSettings(host, port, webConfigFile, enabled, url, writeTokenFile);
+        }
+
+        public HttpSettings withWriteTokenFile(@Nullable Path file) {
+            return new HttpSettings(host, port, webConfigFile, enabled, externalUrl, file);
         }
     }
 

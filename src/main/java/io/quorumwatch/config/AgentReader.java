@@ -56,7 +56,7 @@ final class AgentReader {
     /** The journal is the agent's own state and no part of the configuration: it starts from the working directory. */
     private static @Nullable Path journal(Setting setting) {
         String allowed = "the path of a directory, or none";
-        String text = setting.text(allowed);
+        String text = setting.pathText(allowed);
         if (text == null || text.equals("none")) {
             return null;
         }
@@ -70,11 +70,13 @@ final class AgentReader {
 
     private HttpSettings http(Section section) {
         Setting listen = section.find("listen");
-        Path webConfig = files.readable(section.find("web-config-file"));
+        Path webConfig = files.possiblyEmpty(section.find("web-config-file"));
+        URI externalUrl = HttpAddress.readBase(section.find("external-url"));
+        Path writeToken = files.secret(section.find("write-token-file"));
         section.close();
         boolean enabled = listen == null || !listen.characters().equals("none");
         ListenAddress address = listen == null || !enabled ? USUAL_LISTEN : listen(listen);
-        return new HttpSettings(address.host(), address.port(), webConfig, enabled);
+        return new HttpSettings(address.host(), address.port(), webConfig, enabled, externalUrl, writeToken);
     }
 
     private static ListenAddress listen(Setting setting) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,10 @@ final class ClusterReader {
 
     List<ClusterConfig> readAll(Section root) {
         Setting clusters = root.require("clusters", "a list of at least one cluster");
+        if (clusters != null && clusters.isScalar()) {
+            clusters.refuse("a list");
+            return List.of();
+        }
         List<Setting> items = clusters == null ? List.of() : clusters.items();
         if (clusters != null && items.isEmpty() && (clusters.isNothing() || clusters.isList())) {
             clusters.refuse("no clusters", "a list of at least one cluster", null);
@@ -56,7 +61,7 @@ final class ClusterReader {
         String profile = profileSetting == null ? null : profileSetting.oneOf(vocabulary.profiles());
         ProfileTerms terms = profile == null ? null : vocabulary.profile(profile);
 
-        Setting pollSetting = section.find("poll-every");
+        Setting pollSetting = section.find("poll-every", "scrape-interval");
         Duration pollEvery = pollSetting == null ? null : pollSetting.duration(FASTEST_POLL, SLOWEST_POLL);
         Duration period = pollEvery != null ? pollEvery : terms != null ? terms.pollEvery() : USUAL_POLL;
         PageTerms pages = terms == null ? PageTerms.METRICS : terms.pages();
@@ -106,9 +111,14 @@ final class ClusterReader {
                 defaults.withNotReadyOnPage(section.flag("not-ready-on-page", defaults.notReadyOnPage()));
         Setting probe = section.find("probe-every");
         if (probe != null) {
-            boolean off = Set.of("off", "none", "false").contains(probe.characters());
+            boolean off = probe.characters().matches("(?i)off|none|false|no");
             options = options.withProbeEvery(off ? null : probe.duration(FASTEST_POLL, SLOWEST_POLL));
         }
+        options = options.withAgents(section.items("agents").stream()
+                .map(Names::one)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList());
         Duration reconnect = section.duration("reconnect-every", FASTEST_POLL);
         return reconnect == null ? options : options.withReconnectEvery(reconnect);
     }
@@ -146,10 +156,10 @@ final class ClusterReader {
         if (setting == null || timeout == null) {
             return usual.compareTo(patience) < 0 ? usual : patience;
         }
-        if (timeout.compareTo(period) >= 0) {
+        if (timeout.compareTo(period) > 0) {
             setting.refuse(
                     DurationText.format(timeout) + " with a scrape interval of " + DurationText.format(period),
-                    "a timeout shorter than poll-every",
+                    "a timeout of at most poll-every",
                     DurationText.format(usual));
         }
         return timeout;

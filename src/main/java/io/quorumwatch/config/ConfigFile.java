@@ -43,17 +43,17 @@ final class ConfigFile {
     }
 
     /** The top-level keys of the text; none when every line is a comment. */
-    static Section parse(String text, Problems problems) throws InvalidConfigException {
+    static Section parse(String text, Problems problems, Environment environment) throws InvalidConfigException {
         @Nullable Node root = YamlText.compose(text, problems);
         problems.throwIfAny();
         if (root != null && !(root instanceof MappingNode)) {
-            Setting whole = new Setting(root, root.getStartMark().getLine() + 1, "", problems);
+            Setting whole = new Setting(root, root.getStartMark().getLine() + 1, "", problems, environment);
             if (!whole.isNothing()) {
                 whole.refuse("a mapping");
                 throw problems.toException();
             }
         }
-        return new Section(root, 1, "", problems);
+        return new Section(root, 1, "", problems, environment);
     }
 
     private static String reason(Path file) {

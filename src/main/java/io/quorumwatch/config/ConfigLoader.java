@@ -1,6 +1,7 @@
 package io.quorumwatch.config;
 
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /**
  * Loads configuration files. Either the whole file is right and everything that was left out has its default, or nothing is loaded
@@ -12,7 +13,15 @@ public final class ConfigLoader {
 
     /** Reads and checks the file, and looks whether the files that it names can be read. Blocks. */
     public static AgentConfig load(Path file, ConfigVocabulary vocabulary) throws InvalidConfigException {
-        return parse(ConfigFile.read(file, new Problems(file.toString())), file, vocabulary);
+        return load(file, vocabulary, path -> {});
+    }
+
+    /** Also passes the file, and each file that it requires, to {@code beforeRead}, whether or not it exists. */
+    public static AgentConfig load(Path file, ConfigVocabulary vocabulary, Consumer<Path> beforeRead)
+            throws InvalidConfigException {
+        beforeRead.accept(file);
+        String text = ConfigFile.read(file, new Problems(file.toString()));
+        return parse(text, file, vocabulary, new Environment(System.getenv()), beforeRead);
     }
 
     /**
@@ -21,10 +30,21 @@ public final class ConfigLoader {
      * @param file what the text is called in problems; its directory is where relative paths start
      */
     public static AgentConfig parse(String text, Path file, ConfigVocabulary vocabulary) throws InvalidConfigException {
+        return parse(text, file, vocabulary, new Environment(System.getenv()), path -> {});
+    }
+
+    /** Like {@link #load}, without expanding variables or {@code ~}: a file from someone else must not read the environment. */
+    public static AgentConfig loadLiteral(Path file, ConfigVocabulary vocabulary) throws InvalidConfigException {
+        return parse(
+                ConfigFile.read(file, new Problems(file.toString())), file, vocabulary, Environment.NONE, path -> {});
+    }
+
+    static AgentConfig parse(
+            String text, Path file, ConfigVocabulary vocabulary, Environment environment, Consumer<Path> beforeRead)
+            throws InvalidConfigException {
         Problems problems = new Problems(file.toString());
-        Section root = ConfigFile.parse(text, problems);
-        Path parent = file.getParent();
-        FilePaths files = new FilePaths(parent == null ? Path.of("") : parent);
+        Section root = ConfigFile.parse(text, problems, environment);
+        FilePaths files = new FilePaths(file, beforeRead);
         AgentConfig config = new AgentReader(ProfileFiles.load(root, files, vocabulary, problems), files).read(root);
         problems.throwIfAny();
         return config;

@@ -29,7 +29,7 @@ final class DiscoverReader {
         Section section = setting.section();
         List<String> patterns = new ArrayList<>();
         for (Setting pattern : section.items("file-sd")) {
-            String text = pattern.text(PATTERN_ALLOWED);
+            String text = pattern.pathText(PATTERN_ALLOWED);
             if (text != null && !FILE_PATTERN.matcher(text).matches()) {
                 pattern.refuse(PATTERN_ALLOWED);
             } else if (text != null) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +17,13 @@ final class FilePaths {
 
     private final Path directory;
 
-    FilePaths(Path directory) {
-        this.directory = directory;
+    private final Consumer<Path> beforeRead;
+
+    /** Resolves paths relative to the file, and passes each one that must exist to {@code beforeRead}. */
+    FilePaths(Path file, Consumer<Path> beforeRead) {
+        Path parent = file.getParent();
+        this.directory = parent == null ? Path.of("") : parent;
+        this.beforeRead = beforeRead;
     }
 
     Path directory() {
@@ -27,7 +33,7 @@ final class FilePaths {
     /** A path whose file may come to be later. */
     @Nullable
     Path any(Setting setting) {
-        String text = setting.text("the path of a file");
+        String text = setting.pathText("the path of a file");
         if (text == null) {
             return null;
         }
@@ -46,13 +52,27 @@ final class FilePaths {
     /** A file that can be read now and has something in it; null when the key is absent or has been complained about. */
     @Nullable
     Path readable(@Nullable Setting setting) {
+        return existing(setting, false);
+    }
+
+    /** Like {@link #readable}, but the file may be empty. */
+    @Nullable
+    Path possiblyEmpty(@Nullable Setting setting) {
+        return existing(setting, true);
+    }
+
+    private @Nullable Path existing(@Nullable Setting setting, boolean mayBeEmpty) {
         Path path = setting == null ? null : any(setting);
         if (setting == null || path == null) {
             return null;
         }
-        String wrong = wrong(path);
+        beforeRead.accept(path);
+        String wrong = wrong(path, mayBeEmpty);
         if (wrong != null) {
-            setting.refuse(wrong + ' ' + OneLine.of(path.toString()), "a readable, non-empty file", nearest(setting));
+            setting.refuse(
+                    wrong + ' ' + setting.display(path.toString()),
+                    mayBeEmpty ? "a readable file" : "a readable, non-empty file",
+                    nearest(setting));
             return null;
         }
         return path;
@@ -93,7 +113,7 @@ final class FilePaths {
         return Files.readAllBytes(path);
     }
 
-    private static @Nullable String wrong(Path path) {
+    private static @Nullable String wrong(Path path, boolean mayBeEmpty) {
         if (!Files.exists(path)) {
             return "file not found:";
         }
@@ -104,7 +124,7 @@ final class FilePaths {
             return "cannot read";
         }
         try {
-            return Files.isRegularFile(path) && Files.size(path) == 0 ? "empty file:" : null;
+            return !mayBeEmpty && Files.isRegularFile(path) && Files.size(path) == 0 ? "empty file:" : null;
         } catch (IOException unreadable) {
             return "cannot read";
         }

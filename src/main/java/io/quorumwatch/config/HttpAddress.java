@@ -14,7 +14,7 @@ final class HttpAddress {
     private static final String ALLOWED = "a URL such as http://HOST:PORT/PATH or https://HOST/PATH";
     private static final Pattern CREDENTIALS = Pattern.compile("^([^/?#]*//)?[^/?#]*@.*");
     private static final Pattern WITHOUT_SCHEME =
-            Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9.-]+)(:\\d{1,5})?(/\\S*)?");
+            Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+)(:\\d{1,5})?(/\\S*)?");
 
     private HttpAddress() {}
 
@@ -29,7 +29,7 @@ final class HttpAddress {
                     "URL contains credentials", "a URL without user:password@ (for members, use basic-auth)", null);
             return null;
         }
-        URI address = parse(text);
+        URI address = parse(UrlHost.withScheme(text, false));
         String wrong = address == null ? ALLOWED : wrong(address);
         if (address == null || wrong != null) {
             // A password with a slash in it stands where the path would be.
@@ -38,26 +38,38 @@ final class HttpAddress {
                     secret
                             ? "invalid URL (not shown because it may contain a password)"
                             : OneLine.quoted(Urls.redact(text)),
-                    (wrong == null ? ALLOWED : wrong)
-                            + (text.contains("${") ? " (environment variables are not expanded)" : ""),
+                    (wrong == null ? ALLOWED : wrong) + (text.contains("${") ? " (write a variable as ${NAME})" : ""),
                     secret ? null : proposal(Urls.redact(text), path));
             return null;
         }
-        return address.getRawPath().isEmpty() ? withPath(address, path) : address;
+        return address.getRawPath().isEmpty() ? UrlHost.withPath(address, path) : address;
+    }
+
+    /** Reads a URL to which paths are appended, and removes trailing slashes. */
+    static @Nullable URI readBase(@Nullable Setting setting) {
+        URI url = setting == null ? null : read(setting, "");
+        if (setting == null || url == null) {
+            return null;
+        }
+        if (url.getRawQuery() != null) {
+            setting.refuse("URL has a query", "a base URL such as https://HOST/PATH", null);
+            return null;
+        }
+        return URI.create(url.toString().replaceFirst("/+$", ""));
     }
 
     /** Returns the URL with the default path filled in, or null if {@link #read} would reject it. */
     static @Nullable URI parseValid(String text, String path) {
         URI url = parse(text);
-        if (url == null || url.getRawUserInfo() != null || wrong(url) != null) {
+        if (url == null || CREDENTIALS.matcher(text).matches() || wrong(url) != null) {
             return null;
         }
-        return url.getRawPath().isEmpty() ? withPath(url, path) : url;
+        return url.getRawPath().isEmpty() ? UrlHost.withPath(url, path) : url;
     }
 
     /** Whether two addresses ask the same server for the same thing. */
     static String identity(URI address) {
-        int port = address.getPort() >= 0 ? address.getPort() : isHttps(address) ? 443 : 80;
+        int port = UrlHost.port(address) >= 0 ? UrlHost.port(address) : isHttps(address) ? 443 : 80;
         String target = address.getRawQuery() == null ? "" : '?' + address.getRawQuery();
         return (address.getScheme() + "://" + host(address)).toLowerCase(Locale.ROOT)
                 + ':'
@@ -68,7 +80,7 @@ final class HttpAddress {
 
     /** An IPv6 address has many spellings; reading one asks nobody. */
     private static String host(URI address) {
-        String host = String.valueOf(address.getHost());
+        String host = String.valueOf(UrlHost.host(address));
         if (!host.startsWith("[")) {
             return host;
         }
@@ -91,10 +103,10 @@ final class HttpAddress {
         if (!scheme.equalsIgnoreCase("http") && !scheme.equalsIgnoreCase("https")) {
             return "a URL that starts with http:// or https://";
         }
-        if (address.getHost() == null) {
-            return "a host of letters, digits, dots and hyphens, and a port from 1 to 65535";
+        if (UrlHost.host(address) == null) {
+            return "a host of letters, digits, dots, hyphens and underscores, and a port from 1 to 65535";
         }
-        if (address.getPort() == 0 || address.getPort() > 65_535) {
+        if (UrlHost.port(address) == 0 || UrlHost.port(address) > 65_535) {
             return "a port from 1 to 65535";
         }
         return address.getRawFragment() == null ? null : "a URL without a #fragment";
@@ -117,10 +129,5 @@ final class HttpAddress {
         } catch (URISyntaxException notAnAddress) {
             return null;
         }
-    }
-
-    private static URI withPath(URI address, String path) {
-        String query = address.getRawQuery() == null ? "" : '?' + address.getRawQuery();
-        return URI.create(address.getScheme() + "://" + address.getRawAuthority() + path + query);
     }
 }

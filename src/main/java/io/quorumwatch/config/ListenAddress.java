@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where to listen, written {@code HOST:PORT} or {@code [IPV6]:PORT}.
+ * Where to listen, written {@code HOST:PORT} or {@code [IPV6]:PORT}. {@code :PORT} means all interfaces.
  *
  * @param host a host name or an address, without brackets
  * @param port the port; 0 picks a free one
@@ -20,7 +20,7 @@ public record ListenAddress(String host, int port) {
 
     /** The address, or null when the text is none. */
     public static @Nullable ListenAddress parse(String text) {
-        Matcher matcher = PATTERN.matcher(text);
+        Matcher matcher = PATTERN.matcher(text.matches(":\\d+") ? "0.0.0.0" + text : text);
         if (!matcher.matches()) {
             return null;
         }

@@ -47,13 +47,16 @@ final class MemberReader {
     }
 
     private @Nullable MemberConfig read(Setting setting, Access inherited) {
-        Section section = setting.section("{name: m1, metrics: URL}");
+        Section section = setting.isScalar() ? setting.emptySection() : setting.section("{name: m1, metrics: URL}");
         Setting nameSetting = section.find("name");
         Setting role = section.find("role");
-        UrlSetting url = UrlSetting.find(section, "metrics");
+        UrlSetting url = setting.isScalar() ? new UrlSetting(setting, false) : UrlSetting.find(section, "metrics");
         Setting address = url == null ? null : url.setting();
         Setting log = section.find("logs");
         URI metrics = url == null ? null : url.read(files, path);
+        if (metrics != null && url != null && !url.inFile() && (inherited.speaksTls() || hasTls(section))) {
+            metrics = HttpAddress.parseValid(UrlHost.withScheme(url.setting().characters(), true), path);
+        }
         Access own = access.read(section, inherited, metrics);
         LogSource logSource = log == null ? null : logs.read(log);
         String name = nameSetting == null ? nameOf(metrics, address, section) : names.read(nameSetting);
@@ -74,6 +77,10 @@ final class MemberReader {
         return new MemberConfig(name, role(role), metrics, own, logSource);
     }
 
+    private static boolean hasTls(Section section) {
+        return section.keys().stream().anyMatch(key -> key.matches("tls([-_]config)?"));
+    }
+
     /** A member without a name is called by its address, {@code host:port}. */
     private @Nullable String nameOf(@Nullable URI metrics, @Nullable Setting address, Section section) {
         if (address == null) {
@@ -82,8 +89,7 @@ final class MemberReader {
         if (metrics == null || address == null) {
             return null;
         }
-        String host = metrics.getHost().replaceAll("[\\[\\]]", "");
-        return names.unique(metrics.getPort() < 0 ? host : host + ':' + metrics.getPort(), address);
+        return names.unique(UrlHost.memberName(metrics), address);
     }
 
     private String role(@Nullable Setting setting) {

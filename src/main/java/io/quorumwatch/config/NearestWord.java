@@ -13,24 +13,18 @@ final class NearestWord {
 
     /** Prometheus keys and their equivalents here. */
     private static final Map<String, String> EQUIVALENTS = Map.of(
-            "scrape-interval",
-            "poll-every",
             "scrape-configs",
             "clusters",
             "job-name",
             "name",
-            "static-configs",
-            "members",
             "targets",
             "members",
             "tls-config",
             "tls",
-            "file-sd-configs",
-            "discover",
-            "dns-sd-configs",
-            "discover",
-            "metrics-path",
-            "metrics",
+            "files",
+            "file-sd",
+            "external-labels",
+            "labels",
             "url",
             "metrics");
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -21,7 +22,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 final class Section {
 
-    private static final int MOST_NAMED = 20;
+    private static final int MOST_NAMED = 25;
     private static final int MOST_MERGES = 100;
 
     // What should be a section and is a text has been complained about; that its keys are missing is no news then.
@@ -30,18 +31,24 @@ final class Section {
     private final int line;
     private final String path;
     private final Problems problems;
+    private final Environment environment;
     private final Map<String, Setting> settings;
     private final Set<String> known = new LinkedHashSet<>();
     private final Map<String, String> missing = new LinkedHashMap<>();
+
+    /** The key that each accepted alternative spelling stands for. */
+    private final Map<String, String> spellings = new LinkedHashMap<>();
+
     private int merges;
 
     /** A section of something else than a mapping has no keys. */
-    Section(@Nullable Node node, int line, String path, Problems problems) {
+    Section(@Nullable Node node, int line, String path, Problems problems, Environment environment) {
         this.readable =
                 node == null || node instanceof MappingNode || node.getTag().equals(Tag.NULL);
         this.line = line;
         this.path = path;
         this.problems = problems;
+        this.environment = environment;
         this.settings = node instanceof MappingNode mapping ? collect(mapping) : Map.of();
     }
 
@@ -63,11 +70,23 @@ final class Section {
         return settings.keySet();
     }
 
-    /** The value behind the key, or null when the key is absent. */
+    /** The value of the key or of an alias, each also in snake_case; null if there is none. */
     @Nullable
-    Setting find(String key) {
+    Setting find(String key, String... aliases) {
         known.add(key);
-        return settings.get(key);
+        if (settings.isEmpty()) {
+            return null;
+        }
+        Setting found = null;
+        for (String name : Stream.concat(Stream.of(key), Stream.of(aliases)).toList()) {
+            for (String spelling : List.of(name, name.replace('-', '_'))) {
+                if (settings.containsKey(spelling)) {
+                    spellings.put(spelling, key);
+                    found = found == null ? settings.get(spelling) : found;
+                }
+            }
+        }
+        return found;
     }
 
     /** As {@link #find}, but an absent key is a problem. */
@@ -88,7 +107,7 @@ final class Section {
     /** The keys below the key; an absent key has none. */
     Section section(String key) {
         Setting setting = find(key);
-        return setting == null ? new Section(null, line, path(key), problems) : setting.section();
+        return setting == null ? new Section(null, line, path(key), problems, environment) : setting.section();
     }
 
     List<Setting> items(String key) {
@@ -113,17 +132,35 @@ final class Section {
         String allowed = known.isEmpty()
                 ? "no keys here"
                 : known.size() > MOST_NAMED ? "one of " + known.size() + " keys" : "one of " + String.join(", ", known);
+        Map<String, String> seen = new LinkedHashMap<>();
         settings.forEach((key, setting) -> {
-            if (!known.contains(key)) {
-                // What nobody will read is not looked for: a hostile file has a hundred thousand such keys.
-                String nearest = problems.isFull() ? null : NearestWord.of(key, known);
-                setting.refuse("unknown key", allowed, nearest);
-                missing.remove(nearest);
+            String canonical = known.contains(key) ? key : spellings.get(key);
+            if (canonical != null) {
+                String earlier = seen.putIfAbsent(canonical, key);
+                if (earlier != null) {
+                    setting.refuseKey("same setting as " + earlier, "only one of them", null);
+                }
+            } else if (!key.startsWith("x-")) {
+                refuseUnknown(key, setting, allowed);
             }
         });
+
         if (readable) {
             missing.forEach((key, wanted) -> problems.add(line, path(key), "required key is missing", wanted, null));
         }
+    }
+
+    private void refuseUnknown(String key, Setting setting, String allowed) {
+        PrometheusKeys.Equivalent equivalent = PrometheusKeys.find(key, known);
+        if (equivalent != null) {
+            setting.refuseKey("unsupported Prometheus key", equivalent.advice(), null);
+            missing.remove(equivalent.key());
+            return;
+        }
+        // What nobody will read is not looked for: a hostile file has a hundred thousand such keys.
+        String nearest = problems.isFull() ? null : NearestWord.of(key, known);
+        setting.refuseKey("unknown key", allowed, nearest);
+        missing.remove(nearest);
     }
 
     private Map<String, Setting> collect(MappingNode mapping) {
@@ -136,14 +173,15 @@ final class Section {
                 problems.add(keyLine, path, "key is not a string", "string keys", null);
                 continue;
             }
-            Setting setting = new Setting(tuple.getValueNode(), keyLine, path(scalar.getValue()), problems);
+            Setting setting =
+                    new Setting(tuple.getValueNode(), keyLine, path(scalar.getValue()), problems, environment);
             if (key.getTag().equals(Tag.MERGE)) {
                 merged.add(setting);
                 continue;
             }
             Setting earlier = own.putIfAbsent(scalar.getValue(), setting);
             if (earlier != null) {
-                setting.refuse("duplicate key, first used on line " + earlier.line(), "unique keys", null);
+                setting.refuseKey("duplicate key, first used on line " + earlier.line(), "unique keys", null);
             }
         }
         merged.forEach(setting -> merge(setting, own));

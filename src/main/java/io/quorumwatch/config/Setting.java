@@ -26,7 +26,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 final class Setting {
 
-    private static final int LONGEST_TEXT = 4_096;
+    static final int LONGEST_TEXT = 4_096;
     private static final String TIME_ALLOWED =
             "a timestamp with a UTC offset, such as 2027-01-15T22:00:00Z or 2027-01-15T23:00:00+01:00";
     private static final Set<Tag> PLAIN_TAGS =
@@ -36,13 +36,22 @@ final class Setting {
     private final int line;
     private final String path;
     private final Problems problems;
+    private final Environment environment;
+    private final Environment.Expansion value;
 
     /** The line is that of the key, not of the value: for an alias it is where the alias stands, and not its anchor. */
-    Setting(Node node, int line, String path, Problems problems) {
+    Setting(Node node, int line, String path, Problems problems, Environment environment) {
         this.node = node;
         this.line = line;
         this.path = path;
         this.problems = problems;
+        this.environment = environment;
+        this.value = environment.expand(node instanceof ScalarNode scalar ? scalar.getValue() : "");
+    }
+
+    /** The same setting without expansion, for free text. */
+    Setting literal() {
+        return new Setting(node, line, path, problems, Environment.NONE);
     }
 
     Node node() {
@@ -76,7 +85,7 @@ final class Setting {
 
     /** The characters of a scalar, for telling forms apart; empty for everything else. */
     String characters() {
-        return node instanceof ScalarNode scalar ? scalar.getValue() : "";
+        return value.unset().isEmpty() ? value.text() : "";
     }
 
     @Nullable
@@ -128,6 +137,17 @@ final class Setting {
         }
     }
 
+    /** Like {@link #text(String)}, with a leading {@code ~} expanded. */
+    @Nullable
+    String pathText(String allowed) {
+        String text = text(allowed);
+        String expanded = text == null ? null : environment.expandHome(text);
+        if (text != null && expanded == null) {
+            refuse("cannot expand ~ because HOME is not set", allowed, null);
+        }
+        return expanded;
+    }
+
     /** One of the words; another word is answered with the nearest one. */
     @Nullable
     String oneOf(Collection<String> words) {
@@ -153,12 +173,12 @@ final class Setting {
         }
         Duration duration = DurationText.parse(text);
         if (duration == null) {
-            boolean bareNumber = text.matches("\\d{1,6}");
-            boolean unusual = text.matches("(\\d+(ms|[smhd]))+");
+
+            boolean unusual = text.matches("(\\d+(ms|[smhdwy]))+");
             refuse(
                     OneLine.quoted(text),
                     DurationText.ALLOWED + (unusual ? ", largest unit first and at most ten years" : ""),
-                    bareNumber ? text + "s" : null);
+                    DurationText.suggest(text));
         } else if (duration.compareTo(shortest) < 0) {
             refuse(OneLine.quoted(text), "a duration of at least " + DurationText.format(shortest), null);
             return null;
@@ -209,17 +229,20 @@ final class Setting {
 
     @Nullable
     Boolean flag() {
-        if (hasPlainTag() && characters().matches("True|TRUE|False|FALSE")) {
-            return Boolean.valueOf(characters());
+        if (hasPlainTag() && characters().matches("(?i)true|false|yes|no|on|off")) {
+            return characters().matches("(?i)true|yes|on");
         }
         String text = oneOf(List.of("true", "false"));
         return text == null ? null : Boolean.valueOf(text);
     }
 
-    /** The values of a list; an absent list has none. */
+    /** The values of a list; an absent list has none, and a single value is a list of one. */
     List<Setting> items() {
         if (isNothing()) {
             return List.of();
+        }
+        if (isScalar()) {
+            return List.of(this);
         }
         if (!(node instanceof SequenceNode sequence) || !hasPlainTag()) {
             refuse("a list");
@@ -228,7 +251,7 @@ final class Setting {
         List<Setting> items = new ArrayList<>();
         for (Node item : sequence.getValue()) {
             int itemLine = item.getStartMark().getLine() + 1;
-            items.add(new Setting(item, itemLine, path + '[' + items.size() + ']', problems));
+            items.add(new Setting(item, itemLine, path + '[' + items.size() + ']', problems, environment));
         }
         return items;
     }
@@ -243,7 +266,19 @@ final class Setting {
         if (!isNothing() && (!isMapping() || !hasPlainTag())) {
             refuse("a mapping, such as " + example);
         }
-        return new Section(node, line, path, problems);
+        return new Section(node, line, path, problems, environment);
+    }
+
+    /** A section without keys at this position, for the short form of a mapping. */
+    Section emptySection() {
+        return new Section(null, line, path, problems, environment);
+    }
+
+    /** Returns text derived from the value for a message, or only the variable names if it may contain a secret. */
+    String display(String derived) {
+        return value.used().isEmpty()
+                ? OneLine.of(derived)
+                : "value from " + OneLine.of(String.join(", ", value.used()));
     }
 
     /** Complains about what stands here. */
@@ -252,6 +287,23 @@ final class Setting {
     }
 
     void refuse(String found, String allowed, @Nullable String nearest) {
+        if (!value.unset().isEmpty()) {
+            String name = value.unset().get(0);
+            refuseKey(
+                    "environment variable " + name + " is not set",
+                    "a value for it, a default as in ${" + name + ":-VALUE}, or $${ for a literal ${",
+                    null);
+        } else if (value.used().isEmpty()) {
+            refuseKey(found, allowed, nearest);
+        } else if (found.startsWith("\"")) {
+            refuseKey((characters().isBlank() ? "empty " : "invalid ") + display(found), allowed, null);
+        } else {
+            refuseKey(found.replace(OneLine.quoted(characters()), "(" + display(found) + ")"), allowed, null);
+        }
+    }
+
+    /** Reports a problem whose text does not contain the value. */
+    void refuseKey(String found, String allowed, @Nullable String nearest) {
         problems.add(line, path, found, allowed, nearest);
     }
 

@@ -40,10 +40,10 @@ final class ThresholdsReader {
         if (setting.isMapping()) {
             return holds(key, setting.section());
         }
-        if (setting.characters().equals("off")) {
+        if (setting.characters().matches("(?i)off|false|no")) {
             return new ThresholdOverride(false, null, null, null, null);
         }
-        if (setting.characters().equals("on")) {
+        if (setting.characters().matches("(?i)on|true|yes")) {
             return new ThresholdOverride(true, null, null, null, null);
         }
         if (!setting.isScalar()) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,15 +28,24 @@ public final class WebConfigLoader {
 
     /** Reads and checks the file, and reads the certificates and the key that it names. Blocks. */
     public static WebConfig load(Path file) throws InvalidConfigException {
-        return parse(ConfigFile.read(file, new Problems(file.toString())), file);
+        return load(file, path -> {});
+    }
+
+    /** Also passes the file, and each file that it requires, to {@code beforeRead}, whether or not it exists. */
+    public static WebConfig load(Path file, Consumer<Path> beforeRead) throws InvalidConfigException {
+        beforeRead.accept(file);
+        return parse(ConfigFile.read(file, new Problems(file.toString())), file, beforeRead);
     }
 
     /** As {@link #load}, of a text that is at hand. */
     public static WebConfig parse(String text, Path file) throws InvalidConfigException {
+        return parse(text, file, path -> {});
+    }
+
+    private static WebConfig parse(String text, Path file, Consumer<Path> beforeRead) throws InvalidConfigException {
         Problems problems = new Problems(file.toString());
-        Section root = ConfigFile.parse(text, problems);
-        Path parent = file.getParent();
-        FilePaths files = new FilePaths(parent == null ? Path.of("") : parent);
+        Section root = ConfigFile.parse(text, problems, Environment.NONE);
+        FilePaths files = new FilePaths(file, beforeRead);
         Setting tls = root.find("tls_server_config");
         ServerTls server = tls == null || tls.isNothing() ? null : tls(tls.section(), files);
         Map<String, String> users = users(root.section("basic_auth_users"));

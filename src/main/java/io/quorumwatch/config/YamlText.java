@@ -73,9 +73,20 @@ final class YamlText {
             String context =
                     broken.getContext() == null ? "" : "; the error occurred " + OneLine.of(broken.getContext());
             String place = begun == 0 ? "" : " that starts on line " + begun;
+            String hint = isAtVariable(broken.getProblemMark(), text)
+                    ? " (inside {} or [], quote a value that contains ${NAME})"
+                    : "";
             problems.add(
-                    line, "", "YAML syntax error: " + OneLine.of(problem), "well-formed YAML" + context + place, null);
+                    line,
+                    "",
+                    "YAML syntax error: " + OneLine.of(problem),
+                    "well-formed YAML" + hint + context + place,
+                    null);
         }
+    }
+
+    private static boolean isAtVariable(@Nullable Mark mark, String text) {
+        return mark != null && text.startsWith("${", text.offsetByCodePoints(0, mark.getIndex()) - 1);
     }
 
     /** Whether nothing but space stands before it in its line. */

@@ -24,7 +24,7 @@ class ListenAddressTest {
                 "",
                 "localhost",
                 "9745",
-                ":9745",
+                ":65536",
                 "localhost:",
                 "localhost:65536",
                 "::1:9745",

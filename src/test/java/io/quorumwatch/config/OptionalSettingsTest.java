@@ -66,7 +66,7 @@ class OptionalSettingsTest {
                 "{url-file: u}",
                 "{url: 'http://a', url-file: u}",
                 "'http://a/hunter2'",
-                "{url: 'a:1/hunter2'}",
+                "{url: 'a/hunter2'}",
                 "{url: 'ftp://a/x?k=hunter2'}",
                 "{url: 'http://a/x hunter2'}",
                 "{url-file: 'https://a/hunter2'}",

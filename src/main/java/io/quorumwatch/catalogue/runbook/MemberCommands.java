@@ -1,6 +1,7 @@
 package io.quorumwatch.catalogue.runbook;
 
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.UrlHost;
 import java.net.URI;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -35,7 +36,8 @@ final class MemberCommands {
     }
 
     String host() {
-        return address == null || address.getHost() == null ? "the host of " + member.name() : address.getHost();
+        return Objects.requireNonNullElse(
+                address == null ? null : UrlHost.host(address), "the host of " + member.name());
     }
 
     /** The scrape URL without its secrets. */
@@ -59,7 +61,7 @@ final class MemberCommands {
     String processState() {
         String selector = unit != null
                 ? "-p $(systemctl show -p MainPID --value " + unit + ")"
-                : address == null || address.getPort() < 0 ? "-e" : "-p $(fuser " + address.getPort() + "/tcp)";
+                : address == null || UrlHost.port(address) < 0 ? "-e" : "-p $(fuser " + UrlHost.port(address) + "/tcp)";
         return "check the process of " + member.name() + " on " + host() + " with `ps -o pid,stat,wchan,args "
                 + selector + "` (state T is stopped, D is waiting for disk)";
     }
@@ -87,10 +89,10 @@ final class MemberCommands {
 
     String certificate() {
         String check = "check the certificate of " + member.name();
-        return address == null || address.getHost() == null
+        return address == null || UrlHost.host(address) == null
                 ? check
                 : check + " with `openssl s_client -connect "
-                        + quote(address.getHost() + ":" + (address.getPort() < 0 ? 443 : address.getPort()))
+                        + quote(UrlHost.host(address) + ":" + (UrlHost.port(address) < 0 ? 443 : UrlHost.port(address)))
                         + " </dev/null | openssl x509 -noout -dates -subject -issuer -ext subjectAltName`";
     }
 }

@@ -2,7 +2,6 @@ package io.quorumwatch.cli.agent;
 
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.ListenAddress;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -26,8 +25,6 @@ public final class ListenOption {
             throw CommandFailure.usage("--listen: found '" + listen + "'; expected " + ListenAddress.ALLOWED
                     + ", such as 127.0.0.1:9745 or [::1]:0");
         }
-        HttpSettings http =
-                new HttpSettings(address.host(), address.port(), config.http().webConfigFile());
-        return config.withHttp(http);
+        return config.withHttp(config.http().withListen(address.host(), address.port()));
     }
 }

@@ -42,8 +42,8 @@ class SetupMistakesVertxTest {
     @Test
     void discoveryWithoutMembersFailsAndUnexpandedPathsAreReported() throws IOException {
         Ended ended = check("""
-                agent: {journal-directory: "${STATE}"}
-                clusters: [{name: kv, profile: etcd, discover: {file-sd: [~/targets.json]}}]
+                agent: {journal-directory: "$STATE"}
+                clusters: [{name: kv, profile: etcd, discover: {file-sd: [$DIR/targets.json]}}]
                 """);
 
         assertThat(ended.code()).isOne();

@@ -1,0 +1,55 @@
+package io.quorumwatch.config;
+
+import java.net.URI;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The host and port of a URL. Unlike {@link URI}, accepts host names with underscores, which containers often have. */
+public final class UrlHost {
+
+    private static final Pattern AUTHORITY =
+            Pattern.compile("(?:[^@]*@)?(?<host>(?=[^:]*_)\\w[\\w.-]{0,252})(?::(?<port>\\d{1,5}))?");
+
+    private static final Pattern HOST_AND_PORT =
+            Pattern.compile("(?:\\[[0-9A-Fa-f:.]+]|[\\w.-]+):(?<port>\\d{1,5})(?:[/?]\\S*)?");
+
+    private UrlHost() {}
+
+    /** Returns the host, with brackets if it is an IPv6 address; null if the URL has no valid host. */
+    public static @Nullable String host(URI url) {
+        return url.getHost() != null ? url.getHost() : part(url, "host");
+    }
+
+    /** Returns the port, or -1 if the URL has none. */
+    public static int port(URI url) {
+        String port = url.getHost() != null ? null : part(url, "port");
+        return port == null ? url.getPort() : Integer.parseInt(port);
+    }
+
+    /** Returns the default name of the member at this URL: {@code host:port}, without brackets. */
+    public static String memberName(URI url) {
+        String host = String.valueOf(host(url)).replaceAll("[\\[\\]]", "");
+        return port(url) < 0 ? host : host + ':' + port(url);
+    }
+
+    /** Turns {@code host:port[/path]} into a URL, with HTTPS if TLS is configured or the port is 443. Other text is unchanged. */
+    public static String withScheme(String text, boolean tls) {
+        Matcher address = HOST_AND_PORT.matcher(text);
+        if (!address.matches()) {
+            return text;
+        }
+        return (tls || "443".equals(address.group("port")) ? "https://" : "http://") + text;
+    }
+
+    /** Returns the URL of another path on the same host, with the same query. */
+    public static URI withPath(URI url, String path) {
+        String query = url.getRawQuery() == null ? "" : '?' + url.getRawQuery();
+        return URI.create(url.getScheme() + "://" + url.getRawAuthority() + path + query);
+    }
+
+    private static @Nullable String part(URI url, String group) {
+        Matcher authority = AUTHORITY.matcher(url.getRawAuthority() == null ? "" : url.getRawAuthority());
+        return authority.matches() ? authority.group(group) : null;
+    }
+}
