@@ -66,6 +66,12 @@ public final class VerdictBatches {
         }
     }
 
+    /** Returns the verdicts of an intercepted message, or none if it is not a batch. */
+    @SuppressWarnings("unchecked")
+    public static List<Verdict> contents(String address, Object body) {
+        return body instanceof List<?> batch && address.startsWith(PREFIX) ? (List<Verdict>) batch : List.of();
+    }
+
     private static void forwardUnbatched(EventBus bus, DeliveryContext<?> delivery) {
         if (delivery.body() instanceof Verdict verdict) {
             MultiMap headers = delivery.message().headers();

@@ -97,6 +97,11 @@ public final class Logging implements AutoCloseable {
         // It warns of each message that was on its way to somebody who has just stopped listening: with each reload
         // some are.
         context.getLogger("io.vertx.core.eventbus.impl.MessageConsumerImpl").setLevel(Level.ERROR);
+        // These log a stack trace for every retry towards a lost peer; the fleet transport reports the loss once.
+        Level clustering = own.equals(Level.DEBUG) ? Level.INFO : Level.OFF;
+        context.getLogger("com.hazelcast").setLevel(clustering);
+        context.getLogger("io.vertx.spi.cluster").setLevel(clustering);
+        context.getLogger("io.vertx.core.eventbus.impl.clustered").setLevel(clustering);
         // vertx-micrometer-metrics registers its gauges again on every use, which Micrometer warns about.
         context.getLogger("io.micrometer.core.instrument.MeterRegistry").setLevel(Level.ERROR);
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);

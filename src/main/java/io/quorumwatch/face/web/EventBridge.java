@@ -3,6 +3,7 @@ package io.quorumwatch.face.web;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.Origin;
 import io.quorumwatch.desk.health.HealthSnapshot;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -137,7 +138,7 @@ final class EventBridge implements Routes {
 
     /** The bus carries records, the bridge can write only JSON: the message is put into its JSON form on its way out. */
     private boolean translated(BridgeEvent event, JsonObject envelope) {
-        if (!(envelope.getValue("body") instanceof BusMessage body)) {
+        if (!(envelope.getValue("body") instanceof BusMessage body) || Origin.isRemote(vertx, envelope)) {
             return false;
         }
         OpenSocket socket = sockets.of(event.socket().routingContext().request().connection());
