@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param notification whom it tells
  * @param clusters what it watches, names unique
  * @param maintenance work on them that is declared
+ * @param fleet the other agents that share the work; null for a single agent
  */
 public record AgentConfig(
         AgentSettings agent,
         HttpSettings http,
         NotifySettings notification,
         List<ClusterConfig> clusters,
-        List<Maintenance> maintenance) {
+        List<Maintenance> maintenance,
+        @Nullable FleetConfig fleet) {
 
     /** Where the journal is when nothing is said. */
     public static final Path USUAL_JOURNAL = Path.of("var", "journal");
@@ -29,6 +31,16 @@ public record AgentConfig(
     public AgentConfig {
         clusters = List.copyOf(clusters);
         maintenance = List.copyOf(maintenance);
+    }
+
+    /** Creates the configuration of a single agent. */
+    public AgentConfig(
+            AgentSettings agent,
+            HttpSettings http,
+            NotifySettings notification,
+            List<ClusterConfig> clusters,
+            List<Maintenance> maintenance) {
+        this(agent, http, notification, clusters, maintenance, null);
     }
 
     /** Without work that is declared. */
@@ -39,27 +51,32 @@ public record AgentConfig(
 
     /** The same configuration with other clusters, as discovery makes it. */
     public AgentConfig withClusters(List<ClusterConfig> changed) {
-        return new AgentConfig(agent, http, notification, changed, maintenance);
+        return new AgentConfig(agent, http, notification, changed, maintenance, fleet);
     }
 
     /** Returns a copy with other agent settings. */
     public AgentConfig withAgent(AgentSettings changed) {
-        return new AgentConfig(changed, http, notification, clusters, maintenance);
+        return new AgentConfig(changed, http, notification, clusters, maintenance, fleet);
     }
 
     /** Returns a copy with other HTTP settings. */
     public AgentConfig withHttp(HttpSettings changed) {
-        return new AgentConfig(agent, changed, notification, clusters, maintenance);
+        return new AgentConfig(agent, changed, notification, clusters, maintenance, fleet);
     }
 
     /** Returns a copy with other notification settings. */
     public AgentConfig withNotification(NotifySettings changed) {
-        return new AgentConfig(agent, http, changed, clusters, maintenance);
+        return new AgentConfig(agent, http, changed, clusters, maintenance, fleet);
     }
 
     /** Returns a copy with other maintenance windows. */
     public AgentConfig withMaintenance(List<Maintenance> changed) {
-        return new AgentConfig(agent, http, notification, clusters, changed);
+        return new AgentConfig(agent, http, notification, clusters, changed, fleet);
+    }
+
+    /** Returns a copy with other fleet settings; null makes it a single agent. */
+    public AgentConfig withFleet(@Nullable FleetConfig changed) {
+        return new AgentConfig(agent, http, notification, clusters, maintenance, changed);
     }
 
     /** The keys whose new values have no effect before the next start of an agent that was started with this configuration. */
@@ -75,6 +92,9 @@ public record AgentConfig(
                 || http.port() != next.http.port()
                 || http.enabled() != next.http.enabled()) {
             keys.add("http.listen");
+        }
+        if (!Objects.equals(fleet, next.fleet)) {
+            keys.add("fleet");
         }
         return keys;
     }

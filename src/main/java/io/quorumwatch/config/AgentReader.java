@@ -36,8 +36,10 @@ final class AgentReader {
         NotifySettings notification = notification(root.section("notify"));
         List<ClusterConfig> clusters = new ClusterReader(vocabulary, files, defaults).readAll(root);
         List<Maintenance> maintenance = MaintenanceReader.readAll(root.items("maintenance"));
+        FleetConfig fleet = FleetReader.read(
+                root.find("fleet"), files, agent.id(), agentSection.keys().contains("id"));
         root.close();
-        return new AgentConfig(agent, http, notification, clusters, maintenance);
+        return new AgentConfig(agent, http, notification, clusters, maintenance, fleet);
     }
 
     private static AgentSettings agent(Section section) {

@@ -26,6 +26,7 @@ public final class BriefWatch {
         this.config = config.withAgent(new AgentSettings(
                         config.agent().id(), null, config.agent().maxMembers()))
                 .withHttp(new HttpSettings("127.0.0.1", 0, null))
+                .withFleet(null)
                 .withNotification(new NotifySettings(List.of(), List.of()));
     }
 
