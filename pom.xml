@@ -39,6 +39,7 @@
     <picocli.version>4.7.7</picocli.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <hazelcast.version>5.7.0</hazelcast.version>
     <headlong.version>13.3.1</headlong.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -121,6 +122,13 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-hazelcast</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- Newer than the version of vertx-hazelcast: 5.7 can turn off reflective deserialization. -->
+    <dependency>
+      <groupId>com.hazelcast</groupId>
+      <artifactId>hazelcast</artifactId>
+      <version>${hazelcast.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>

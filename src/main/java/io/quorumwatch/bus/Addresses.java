@@ -12,6 +12,7 @@ package io.quorumwatch.bus;
  *   <li>Messages of one sender on one address arrive in the order in which they were sent. Between two senders, and between two
  *       addresses, nothing is promised: a verdict may arrive before the reading that caused it. Compare the times in the records.
  *   <li>A cluster's name stands in the address as it is configured. Dots in it mean nothing: addresses are compared whole.
+ *   <li>On a clustered bus, each agent is a separate sender, named by {@link Origin}.
  * </ul>
  */
 public final class Addresses {
@@ -50,7 +51,20 @@ public final class Addresses {
      */
     public static final String DOUBT = "quorumwatch.doubt";
 
+    /**
+     * A {@code request} returns the current {@link HealthReport} of one agent on the bus. The body is ignored.
+     *
+     * <p>Use this instead of {@link #HEALTH} from another JVM, where a request to that address may reach a subscriber instead of an agent.
+     * <b>Silence</b> or a failure means {@code not_ready}; a retry may reach another agent.
+     */
+    public static final String HEALTH_REQUEST = "quorumwatch.health.request";
+
     private Addresses() {}
+
+    /** Like {@link #HEALTH_REQUEST}, for the agent that {@link Origin} names. */
+    public static String healthRequest(String agent) {
+        return HEALTH_REQUEST + '.' + agent;
+    }
 
     /**
      * Internal, local: a {@code request} probes and then scrapes every member of the cluster. Request and reply have no body.

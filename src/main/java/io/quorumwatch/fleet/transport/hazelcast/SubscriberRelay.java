@@ -1,0 +1,126 @@
+package io.quorumwatch.fleet.transport.hazelcast;
+
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.BusMessage;
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Origin;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.state.VerdictBatches;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.PollLoop;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.DeliveryContext;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Republishes the agent's health, incidents and verdicts on the fleet's bus and answers health requests there. It runs on the clustered
+ * Vert.x instance. Agents do not subscribe to these addresses, so nothing crosses the network without a subscriber.
+ */
+final class SubscriberRelay extends VerticleBase {
+
+    private static final Logger logger = LoggerFactory.getLogger(SubscriberRelay.class);
+    private static final int MAX_QUEUED = 20_000;
+
+    /** Reports can be large and change in bursts, so only the latest of each interval is sent. */
+    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
+
+    private final String self;
+    private final Context agent;
+    private final AgentClock clock;
+    private final Handler<DeliveryContext<Object>> interceptor = this::intercept;
+    private final AtomicReference<@Nullable HealthReport> unsentHealth = new AtomicReference<>();
+    private final Semaphore queue = new Semaphore(MAX_QUEUED);
+    private final AtomicLong dropped = new AtomicLong();
+
+    /** Creates a relay from the Vert.x instance that owns the given context. */
+    SubscriberRelay(String self, Context agent, AgentClock clock) {
+        this.self = self;
+        this.agent = agent;
+        this.clock = clock;
+    }
+
+    @Override
+    public Future<?> start() {
+        return Future.all(
+                        vertx.eventBus()
+                                .consumer(Addresses.HEALTH_REQUEST, this::reply)
+                                .completion(),
+                        vertx.eventBus()
+                                .consumer(Addresses.healthRequest(self), this::reply)
+                                .completion())
+                .onSuccess(registered -> {
+                    agent.owner().eventBus().addOutboundInterceptor(interceptor);
+                    new PollLoop(Timers.of(vertx), clock, HEALTH_INTERVAL, tick -> flush()).start(Duration.ZERO);
+                });
+    }
+
+    @Override
+    public Future<?> stop() {
+        agent.owner().eventBus().removeOutboundInterceptor(interceptor);
+        return Future.succeededFuture();
+    }
+
+    private void reply(Message<Object> request) {
+        DeliveryOptions local = new DeliveryOptions().setLocalOnly(true).setSendTimeout(Peer.TIMEOUT.toMillis());
+        OnContext.run(agent, () -> agent.owner().eventBus().request(Addresses.HEALTH_REQUEST, null, local))
+                .onSuccess(response -> request.reply(response.body(), options()))
+                .onFailure(failure -> request.fail(503, "agent " + self + " has no health report"));
+    }
+
+    private void intercept(DeliveryContext<Object> delivery) {
+        String address = delivery.message().address();
+        Object body = delivery.body();
+        delivery.next();
+        if (body instanceof HealthReport report && address.equals(Addresses.HEALTH)) {
+            unsentHealth.set(report);
+        } else if (body instanceof Incident incident && address.equals(Addresses.INCIDENT)) {
+            enqueue(address, incident);
+        } else {
+            for (Verdict verdict : VerdictBatches.contents(address, body)) {
+                if (verdict.firing() || verdict.state() != verdict.previous()) {
+                    enqueue(Addresses.verdict(verdict.watched()), verdict);
+                }
+            }
+        }
+    }
+
+    private void enqueue(String address, BusMessage body) {
+        if (queue.tryAcquire()) {
+            context.runOnContext(now -> write(address, body).onComplete(written -> queue.release()));
+        } else {
+            dropped.incrementAndGet();
+        }
+    }
+
+    private Future<Void> flush() {
+        long count = dropped.getAndSet(0);
+        if (count > 0) {
+            logger.atWarn().addKeyValue("dropped", count).log("fleet_subscriber_queue_full");
+        }
+        HealthReport report = unsentHealth.getAndSet(null);
+        return report == null ? Future.succeededFuture() : write(Addresses.HEALTH, report);
+    }
+
+    /** Ignores failures: usually there is no subscriber. */
+    private Future<Void> write(String address, BusMessage body) {
+        return vertx.eventBus().publisher(address, options()).write(body).otherwiseEmpty();
+    }
+
+    private DeliveryOptions options() {
+        return new DeliveryOptions().addHeader(Origin.HEADER, self);
+    }
+}
