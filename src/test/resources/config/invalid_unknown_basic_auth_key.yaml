@@ -5,4 +5,4 @@ clusters:
       - {name: m0, metrics: "http://127.0.0.1:2379"}
     basic-auth:
       username: watcher
-      password: hunter2
+      passwrd: hunter2

@@ -59,13 +59,14 @@ class ArchitectureTest {
     void configurationTimeAndTheDiskStandBelowEverything() {
         onlyKnows("config");
         onlyKnows("disk");
+        onlyKnows("client", "config");
         onlyKnows("time", "bus");
         onlyKnows("catalogue", "bus", "config");
     }
 
     @Test
     void theDataGoOneWay() {
-        onlyKnows("source", "bus", "config", "disk", "time");
+        onlyKnows("source", "bus", "client", "config", "disk", "time");
         onlyKnows(
                 "profile",
                 "bus",
@@ -80,7 +81,7 @@ class ArchitectureTest {
         onlyKnows("state", "bus", "catalogue", "config", "time");
         onlyKnows("judge", "state", "bus", "catalogue", "config", "time");
         onlyKnows("desk", "state", "bus", "catalogue", "config", "disk", "time");
-        onlyKnows("face", "state", "bus", "catalogue", "config", "time", "desk");
+        onlyKnows("face", "state", "bus", "catalogue", "config", "time", "desk", "client", "fleet", "maintenance");
     }
 
     @Test
@@ -140,7 +141,7 @@ class ArchitectureTest {
     @Test
     void whatCommandsShareKnowsNoneOfThem() {
         onlyKnows("cli.console", "config", "face.log");
-        onlyKnows("cli.inspect", "bus", "catalogue", "config", "profile", "source", "cli.console");
+        onlyKnows("cli.inspect", "bus", "client", "catalogue", "config", "profile", "source", "cli.console");
         noClasses()
                 .that()
                 .resideInAPackage(in("cli.agent"))

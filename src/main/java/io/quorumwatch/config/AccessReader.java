@@ -1,14 +1,19 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.ClientOptions.Authorization;
+import io.quorumwatch.config.ClientOptions.Login;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.MemberConfig.Access.Identity;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads credentials and TLS, of a cluster as the default of its members or of one member. A member that says who it is forgets the
- * cluster's credentials as a whole, and one with its own {@code tls} the cluster's as a whole: nothing is mixed key by key.
+ * Reads the HTTP client settings of a cluster, member, gateway or receiver. Credentials, TLS, headers and proxy are each inherited or
+ * replaced as a whole.
  */
 final class AccessReader {
 
@@ -21,6 +26,18 @@ final class AccessReader {
     Access read(Section section, Access inherited, @Nullable URI metrics) {
         Access credentials = credentials(section, inherited);
         Access tls = tls(section, inherited, metrics);
+        Setting headers = section.find("headers", "http-headers");
+        Setting proxy = section.find("proxy-url", "proxy");
+        ClientOptions client = new ClientOptions(
+                credentials.client().basicPassword(),
+                credentials.client().authorization(),
+                headers == null ? inherited.client().headers() : HeadersReader.read(headers, files),
+                proxy == null ? inherited.client().proxy() : UrlWithLogin.readProxy(proxy));
+        if (headers != null
+                && hasCredentials(credentials)
+                && client.headers().stream().anyMatch(header -> header.name().equalsIgnoreCase("Authorization"))) {
+            headers.refuse("both an Authorization header and credentials are set", "only one of them", null);
+        }
         return new Access(
                 credentials.bearerTokenFile(),
                 credentials.basicUser(),
@@ -28,35 +45,93 @@ final class AccessReader {
                 tls.caFile(),
                 tls.serverName(),
                 tls.insecureSkipVerify(),
-                tls.identity());
+                tls.identity(),
+                client);
+    }
+
+    /** Returns settings with basic authentication only. */
+    static Access of(@Nullable Login login) {
+        if (login == null) {
+            return Access.PLAIN;
+        }
+        Path file = SecretSetting.file(login.password());
+        ClientOptions client = new ClientOptions(file == null ? login.password() : null, null, List.of(), null);
+        return new Access(null, login.username(), file, null, null, false, null, client);
+    }
+
+    /** Finds a Prometheus key without adding it to the list of keys in error messages. */
+    static @Nullable Setting findUnlisted(Section section, String key) {
+        boolean present = section.keys().contains(key) || section.keys().contains(key.replace('-', '_'));
+        return present ? section.find(key) : null;
+    }
+
+    private static boolean hasCredentials(Access access) {
+        return access.basicUser() != null
+                || access.bearerTokenFile() != null
+                || access.client().authorization() != null;
     }
 
     private Access credentials(Section section, Access inherited) {
-        Setting bearer = section.find("bearer-token-file");
+        Setting tokenFile = section.find("bearer-token-file");
         Setting basic = section.find("basic-auth");
-        if (bearer == null && basic == null) {
-            return inherited;
+        Setting token = findUnlisted(section, "bearer-token");
+        Setting authorization = findUnlisted(section, "authorization");
+        List<String> present = Stream.of("basic-auth", "bearer-token-file", "bearer-token", "authorization")
+                .filter(key -> findUnlisted(section, key) != null)
+                .toList();
+        if (present.size() > 1) {
+            Objects.requireNonNull(section.find(present.get(0)))
+                    .refuse("both " + present.get(0) + " and " + present.get(1) + " are set", "only one of them", null);
         }
-        if (bearer != null && basic != null) {
-            basic.refuse("both basic-auth and bearer-token-file are set", "only one of them", null);
+        if (basic != null) {
+            return of(login(basic));
         }
-        Path token = files.secret(bearer);
-        if (basic == null) {
-            return new Access(token, null, null, null, null, false);
+        if (tokenFile != null) {
+            return new Access(files.secret(tokenFile), null, null, null, null, false);
         }
-        Section keys = basic.section();
+        if (token != null) {
+            return authorized("Bearer", SecretSetting.inline(token));
+        }
+        return authorization == null ? inherited : authorization(authorization);
+    }
+
+    private @Nullable Login login(Setting basic) {
+        Section keys = SecretSetting.mapping(basic, "{username: NAME, password-file: FILE}");
+        if (keys == null) {
+            return null;
+        }
         Setting user = keys.require("username", "a user name");
-        Setting password = keys.require("password-file", "the path of a file with the password");
+        Secret password = SecretSetting.require(keys, "password", files);
         keys.close();
         String name = user == null ? null : user.text("a user name");
         if (user != null && name != null && name.indexOf(':') >= 0) {
-            user.refuse("a user name without a colon");
+            SecretSetting.refuse(user, "a user name without a colon");
         }
-        return new Access(token, name, files.secret(password), null, null, false);
+        return name == null || password == null ? null : new Login(name, password);
+    }
+
+    private Access authorization(Setting setting) {
+        Section keys = SecretSetting.mapping(setting, "{type: Bearer, credentials-file: FILE}");
+        if (keys == null) {
+            return Access.PLAIN;
+        }
+        Setting type = keys.find("type");
+        Secret credentials = SecretSetting.require(keys, "credentials", files);
+        keys.close();
+        if (type != null && !HeadersReader.TOKEN.matcher(type.characters()).matches()) {
+            SecretSetting.refuse(type, "an authentication scheme such as Bearer");
+        }
+        return authorized(type == null ? "Bearer" : type.characters(), credentials);
+    }
+
+    private static Access authorized(String type, @Nullable Secret credentials) {
+        Authorization authorization = credentials == null ? null : new Authorization(type, credentials);
+        return new Access(
+                null, null, null, null, null, false, null, new ClientOptions(null, authorization, List.of(), null));
     }
 
     private Access tls(Section section, Access inherited, @Nullable URI metrics) {
-        Setting tls = section.find("tls");
+        Setting tls = section.find("tls", "tls-config");
         if (tls == null) {
             return inherited;
         }

@@ -165,18 +165,29 @@ public record AgentConfig(
     /**
      * @param alertmanagers base addresses of Alertmanagers
      * @param webhooks receivers of signed webhooks
+     * @param receivers all receivers with their settings, including those of the first two lists; only these are notified
+     * @param runbookUrl the runbook that notifications link to; null for the one that the agent serves
      */
-    public record NotifySettings(List<String> alertmanagers, List<Webhook> webhooks) {
+    public record NotifySettings(
+            List<String> alertmanagers,
+            List<Webhook> webhooks,
+            List<ReceiverConfig> receivers,
+            @Nullable URI runbookUrl) {
 
         public NotifySettings {
             alertmanagers = List.copyOf(alertmanagers);
             webhooks = List.copyOf(webhooks);
+            receivers = List.copyOf(receivers);
+        }
+
+        /** Creates settings for receivers without credentials. */
+        public NotifySettings(List<String> alertmanagers, List<Webhook> webhooks) {
+            this(alertmanagers, webhooks, ReceiverConfig.listOf(alertmanagers, webhooks), null);
         }
 
         @Override
         public String toString() {
-            return "NotifySettings[alertmanagers="
-                    + alertmanagers.stream().map(Urls::redact).toList() + ", webhooks=" + webhooks + ']';
+            return "NotifySettings" + receivers;
         }
     }
 

@@ -3,11 +3,9 @@ package io.quorumwatch.config;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
-import io.quorumwatch.config.AgentConfig.Webhook;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class AgentReader {
 
     static final ListenAddress USUAL_LISTEN = new ListenAddress("127.0.0.1", 9745);
-
-    /** Where an Alertmanager takes alerts. */
-    private static final String ALERTS = "/api/v2/alerts";
 
     private final ConfigVocabulary vocabulary;
     private final FilePaths files;
@@ -33,7 +28,7 @@ final class AgentReader {
                 ClusterOptions.DEFAULTS.withNotReadyOnPage(agentSection.flag("not-ready-on-page", false));
         AgentSettings agent = agent(agentSection);
         HttpSettings http = http(root.section("http"));
-        NotifySettings notification = notification(root.section("notify"));
+        NotifySettings notification = NotifyReader.read(root.section("notify"), files);
         List<ClusterConfig> clusters = new ClusterReader(vocabulary, files, defaults).readAll(root);
         List<Maintenance> maintenance = MaintenanceReader.readAll(root.items("maintenance"));
         FleetConfig fleet = FleetReader.read(
@@ -88,44 +83,5 @@ final class AgentReader {
             setting.refuse(OneLine.quoted(text), ListenAddress.ALLOWED, ListenAddress.nearest(text));
         }
         return address == null ? USUAL_LISTEN : address;
-    }
-
-    private NotifySettings notification(Section section) {
-        List<String> alertmanagers = new ArrayList<>();
-        for (Setting item : section.items("alertmanagers")) {
-            URI address = alertmanager(item);
-            if (address != null && address.getPath().endsWith(ALERTS)) {
-                String base = Urls.redact(address);
-                item.refuse(
-                        OneLine.quoted(base),
-                        "the base URL of Alertmanager (" + ALERTS + " is appended automatically)",
-                        base.replace(ALERTS, ""));
-            } else if (address != null) {
-                alertmanagers.add(address.toString());
-            }
-        }
-        List<Webhook> webhooks = new ArrayList<>();
-        for (Setting item : section.items("webhooks")) {
-            Section keys = item.section("{url: URL}");
-            URI address = UrlSetting.require(keys, files, "/", "the URL of the receiver");
-            Path secret = files.secret(keys.find("secret-file"));
-            keys.close();
-
-            if (address != null) {
-                webhooks.add(new Webhook(address.toString(), secret));
-            }
-        }
-        section.close();
-        return new NotifySettings(alertmanagers, webhooks);
-    }
-
-    private @Nullable URI alertmanager(Setting item) {
-        if (!item.isMapping()) {
-            return HttpAddress.read(item, "");
-        }
-        Section keys = item.section();
-        URI url = UrlSetting.require(keys, files, "", "the base URL of an Alertmanager");
-        keys.close();
-        return url;
     }
 }

@@ -119,6 +119,7 @@ final class ClusterReader {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList());
+        options = options.withLabels(LabelsReader.read(section));
         Duration reconnect = section.duration("reconnect-every", FASTEST_POLL);
         return reconnect == null ? options : options.withReconnectEvery(reconnect);
     }

@@ -1,7 +1,7 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.MemberConfig.LogSource;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,13 +42,19 @@ final class LogSourceReader {
             return null;
         }
         Map<String, String> settings = new TreeMap<>();
+        Access access = Access.PLAIN;
         if (journal != null) {
             Section keys = journal.section();
             put(settings, "unit", unit(keys));
             keys.close();
         } else if (gateway != null) {
             Section keys = gateway.section();
-            put(settings, "url", address(keys));
+            EndpointSetting endpoint =
+                    EndpointSetting.require(keys, files, "/entries", "the URL of a systemd-journal-gatewayd");
+            if (endpoint != null) {
+                put(settings, "url", endpoint.url());
+                access = endpoint.access();
+            }
             put(settings, "unit", unit(keys));
             keys.close();
         } else if (file != null) {
@@ -58,7 +64,7 @@ final class LogSourceReader {
             put(settings, "token-file", files.secret(keys.require("token-file", "the path of a file with the token")));
             keys.close();
         }
-        return new LogSource(present.get(0), settings);
+        return new LogSource(present.get(0), settings, access);
     }
 
     private @Nullable Path path(Setting file) {
@@ -78,10 +84,6 @@ final class LogSourceReader {
             setting.refuse(UNIT_ALLOWED);
         }
         return unit;
-    }
-
-    private @Nullable URI address(Section keys) {
-        return UrlSetting.require(keys, files, "/entries", "the URL of a systemd-journal-gatewayd");
     }
 
     private static void put(Map<String, String> settings, String key, @Nullable Object value) {

@@ -53,6 +53,7 @@ public record MemberConfig(
      * @param serverName the name that the member's certificate must carry, when it is not the address's host
      * @param insecureSkipVerify accept any certificate
      * @param identity the certificate that we show when the member asks who we are; null when we have none
+     * @param client inline credentials, headers and proxy
      */
     public record Access(
             @Nullable Path bearerTokenFile,
@@ -61,7 +62,8 @@ public record MemberConfig(
             @Nullable Path caFile,
             @Nullable String serverName,
             boolean insecureSkipVerify,
-            @Nullable Identity identity) {
+            @Nullable Identity identity,
+            ClientOptions client) {
 
         /**
          * Who we are for members that ask for a certificate.
@@ -70,6 +72,26 @@ public record MemberConfig(
          * @param keyFile the key of the first of them
          */
         public record Identity(Path certificateFile, Path keyFile) {}
+
+        /** Creates settings without inline credentials, headers or a proxy. */
+        public Access(
+                @Nullable Path bearerTokenFile,
+                @Nullable String basicUser,
+                @Nullable Path basicPasswordFile,
+                @Nullable Path caFile,
+                @Nullable String serverName,
+                boolean insecureSkipVerify,
+                @Nullable Identity identity) {
+            this(
+                    bearerTokenFile,
+                    basicUser,
+                    basicPasswordFile,
+                    caFile,
+                    serverName,
+                    insecureSkipVerify,
+                    identity,
+                    ClientOptions.NONE);
+        }
 
         /** Without a certificate of ours. */
         public Access(
@@ -96,11 +118,17 @@ public record MemberConfig(
      *
      * @param kind {@code journal}, {@code gateway}, {@code file} or {@code push}
      * @param settings the kind's own settings: {@code unit}, {@code url}, {@code path}
+     * @param access the HTTP client settings of a gateway
      */
-    public record LogSource(String kind, Map<String, String> settings) {
+    public record LogSource(String kind, Map<String, String> settings, Access access) {
 
         public LogSource {
             settings = Map.copyOf(settings);
+        }
+
+        /** Creates a source without HTTP client settings. */
+        public LogSource(String kind, Map<String, String> settings) {
+            this(kind, settings, Access.PLAIN);
         }
 
         /** Returns the settings in key order with the URL redacted, for any output. */

@@ -21,16 +21,6 @@ record UrlSetting(Setting setting, boolean inFile) {
         return new UrlSetting(inline, false);
     }
 
-    /** Reads {@code url} or {@code url-file}; returns null after reporting a problem. */
-    static @Nullable URI require(Section section, FilePaths files, String defaultPath, String expected) {
-        UrlSetting url = find(section, "url");
-        if (url == null) {
-            section.missing("url", expected + ", or url-file");
-            return null;
-        }
-        return url.read(files, defaultPath);
-    }
-
     /** Returns null after reporting a problem. The content of a file is never quoted: it may be a bare key. */
     @Nullable
     URI read(FilePaths files, String defaultPath) {

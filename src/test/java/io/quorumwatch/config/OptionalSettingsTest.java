@@ -57,7 +57,11 @@ class OptionalSettingsTest {
         String inline = text.replace("members: [{url-file: u", "members: [{metrics: '" + url + "'")
                 .replace("url-file: u", "url: '" + url + "'");
 
-        assertThat(parse(text)).isEqualTo(parse(inline)).asString().doesNotContain("hunter2");
+        assertThat(parse(text))
+                .usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(".*urlFile")
+                .isEqualTo(parse(inline));
+        assertThat(parse(text).toString()).doesNotContain("hunter2");
     }
 
     @ParameterizedTest
@@ -65,7 +69,7 @@ class OptionalSettingsTest {
             strings = {
                 "{url-file: u}",
                 "{url: 'http://a', url-file: u}",
-                "'http://a/hunter2'",
+                "hunter2",
                 "{url: 'a/hunter2'}",
                 "{url: 'ftp://a/x?k=hunter2'}",
                 "{url: 'http://a/x hunter2'}",

@@ -58,6 +58,11 @@ final class ConfigJson implements ConfigReport {
                         .map(Urls::redact)
                         .toList());
         agent.put(
+                "receivers",
+                config.notification().receivers().stream()
+                        .map(each -> Map.of("kind", each.kind().key(), "url", Urls.redact(each.url())))
+                        .toList());
+        agent.put(
                 "maintenance",
                 config.maintenance().stream().map(ConfigWords::work).toList());
         lines.write(agent);

@@ -10,13 +10,14 @@ import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ListenAddress;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.WebConfig;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code check} found, for people. */
@@ -42,10 +43,12 @@ final class ConfigText implements ConfigReport {
         Path journal = config.agent().journalDirectory();
         out.printf("  journal   %s%n", journal == null ? "none" : journal);
         out.printf("  listen    %s%n", listen(config.http(), web));
-        List<String> told = new ArrayList<>(config.notification().alertmanagers());
-        config.notification().webhooks().forEach(webhook -> told.add(webhook.url()));
-        told.replaceAll(Urls::redact);
-        out.printf("  notify    %s%n", told.isEmpty() ? "none" : String.join(", ", told));
+        List<ReceiverConfig> receivers = config.notification().receivers();
+        out.printf(
+                "  notify    %s%n",
+                receivers.isEmpty()
+                        ? "none"
+                        : receivers.stream().map(ReceiverConfig::toString).collect(Collectors.joining(", ")));
         config.maintenance().forEach(work -> out.printf("  maintenance %s%n", ConfigWords.work(work)));
         config.clusters().forEach(this::cluster);
     }

@@ -2,13 +2,13 @@ package io.quorumwatch.cli.inspect;
 
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.UserInfo;
+import io.quorumwatch.client.TlsTrouble;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.PageFormat;
-import io.quorumwatch.source.scrape.TlsTrouble;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;

@@ -20,38 +20,54 @@ import java.util.stream.Collectors;
 /**
  * An alert as Alertmanager knows them. There is one for each audience that an incident concerns: who renews tickets is not who is on call.
  *
- * @param labels what makes it the same alert, whichever agent tells of it: {@code alertname}, {@code watched}, {@code severity} and
- *     {@code audience}
+ * @param labels what makes it the same alert, whichever agent tells of it: {@code alertname}, {@code watched}, {@code severity},
+ *     {@code audience} and the cluster's own labels
  * @param annotations what a person reads
  * @param startsAt when the incident opened
  */
 record Alert(SortedMap<String, String> labels, SortedMap<String, String> annotations, Instant startsAt) {
 
     /** The alerts of all that fires at present and is more than declared work; none when nothing does. */
-    static List<Alert> of(Incident incident, ConditionLookup lookup) {
+    static List<Alert> of(Incident incident, ClusterContext context) {
         Map<Audience, List<IncidentCondition>> byAudience = new EnumMap<>(Audience.class);
-        incident.conditions().stream()
-                .filter(IncidentCondition::unplanned)
-                .sorted(Comparator.comparing(Alert::severity).reversed())
+        notifiable(incident)
                 .forEach(each -> byAudience
-                        .computeIfAbsent(lookup.audience(each), audience -> new ArrayList<>())
+                        .computeIfAbsent(context.conditions().audience(each), audience -> new ArrayList<>())
                         .add(each));
         List<Alert> alerts = new ArrayList<>();
-        byAudience.forEach((audience, conditions) -> alerts.add(of(incident, audience, conditions, lookup)));
+        byAudience.forEach((audience, conditions) -> alerts.add(of(incident, audience, conditions, context)));
         return alerts;
     }
 
+    /** One alert for all audiences. For a resolved incident it describes the conditions that had fired. */
+    static Alert combined(Incident incident, ClusterContext context) {
+        List<IncidentCondition> conditions = incident.resolved() ? incident.conditions() : notifiable(incident);
+        if (conditions.isEmpty()) {
+            return new Alert(
+                    new TreeMap<>(), new TreeMap<>(Map.of("summary", incident.watched())), incident.openedAt());
+        }
+        return of(incident, context.conditions().audience(conditions.get(0)), conditions, context);
+    }
+
+    /** The conditions that fire outside maintenance, most severe first. */
+    static List<IncidentCondition> notifiable(Incident incident) {
+        return incident.conditions().stream()
+                .filter(IncidentCondition::unplanned)
+                .sorted(Comparator.comparing(Alert::severity).reversed())
+                .toList();
+    }
+
     /** One whose page is held back is spoken for by the page of its universe. */
-    private static Severity severity(IncidentCondition condition) {
+    static Severity severity(IncidentCondition condition) {
         boolean quiet = condition.heldBackBy() == HeldBackBy.UNIVERSE_INCIDENT;
         return quiet ? Severity.WARNING : condition.severity();
     }
 
     /** Describes only the audience's own conditions, of which the first is the most severe. */
     private static Alert of(
-            Incident incident, Audience audience, List<IncidentCondition> conditions, ConditionLookup lookup) {
+            Incident incident, Audience audience, List<IncidentCondition> conditions, ClusterContext context) {
         IncidentCondition first = conditions.get(0);
-        SortedMap<String, String> labels = new TreeMap<>();
+        SortedMap<String, String> labels = new TreeMap<>(context.labels());
         labels.put("alertname", Notifier.ALERT_NAME);
         labels.put("watched", incident.watched());
         labels.put("severity", severity(first).word());
@@ -64,12 +80,13 @@ record Alert(SortedMap<String, String> labels, SortedMap<String, String> annotat
         annotations.put(
                 "summary",
                 incident.watched() + ": "
-                        + conditions.stream().map(lookup::summary).collect(Collectors.joining("; ")));
-        annotations.put("description", lookup.description(first));
+                        + conditions.stream().map(context.conditions()::summary).collect(Collectors.joining("; ")));
+        annotations.put("description", context.conditions().description(first));
         annotations.put("cause", cause(cause));
         annotations.put("evidence", String.join("; ", cause.supporting()));
         annotations.put("next", cause.next());
         annotations.put("incident", incident.id());
+        annotations.putAll(context.links(incident, first));
         annotations.values().removeIf(String::isEmpty);
         return new Alert(labels, annotations, incident.openedAt());
     }
@@ -90,6 +107,10 @@ record Alert(SortedMap<String, String> labels, SortedMap<String, String> annotat
         json.put("annotations", annotations);
         json.put("startsAt", String.valueOf(JsonForm.time(startsAt)));
         json.put("endsAt", String.valueOf(JsonForm.time(endsAt)));
+        String link = annotations.get(ClusterContext.INCIDENT_URL);
+        if (link != null) {
+            json.put("generatorURL", link);
+        }
         return json;
     }
 }

@@ -47,15 +47,15 @@ final class AlertmanagerOutbox implements Outbox {
     private long edition;
     private long toldEdition;
     private Instant repeatAt = Instant.MIN;
-    private final Function<String, ConditionLookup> conditions;
+    private final Function<String, ClusterContext> contexts;
 
-    AlertmanagerOutbox(Function<String, ConditionLookup> conditions) {
-        this.conditions = conditions;
+    AlertmanagerOutbox(Function<String, ClusterContext> contexts) {
+        this.contexts = contexts;
     }
 
     @Override
     public void hear(Incident incident) {
-        List<Alert> now = incident.resolved() ? List.of() : Alert.of(incident, conditions.apply(incident.watched()));
+        List<Alert> now = incident.resolved() ? List.of() : Alert.of(incident, contexts.apply(incident.watched()));
         boolean calms = incident.conditions().stream().noneMatch(IncidentCondition::firing);
         if (calms && !incident.resolved()) {
             return; // It may not be over.

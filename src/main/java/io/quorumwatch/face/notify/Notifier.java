@@ -5,9 +5,10 @@ import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
-import io.quorumwatch.config.AgentConfig.Webhook;
+import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.desk.journal.Remembered;
 import io.quorumwatch.desk.journal.Untold;
+import io.quorumwatch.face.notify.NotificationSender.Outcome;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
@@ -15,14 +16,11 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.MessageConsumer;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the receivers of the configuration of each incident, each of them by itself: one that is slow or gone keeps no other waiting. */
@@ -41,9 +39,6 @@ public final class Notifier extends VerticleBase {
 
     /** An outbox may have something to say because time has passed. */
     private static final Duration EVERY = Duration.ofSeconds(1);
-
-    /** One attempt may always fail; a receiver that refuses so many in a row is failing. */
-    static final int FAILING = 3;
 
     /** Hears how it goes; called on the notifier's context. */
     public interface Listener {
@@ -64,15 +59,18 @@ public final class Notifier extends VerticleBase {
     private final AgentClock clock;
     private final Listener listener;
     private final Consumer<Untold> journal;
-    private final Map<Courier.Receiver, Courier> couriers = new LinkedHashMap<>();
-    private final Map<Courier.Receiver, Integer> failures = new HashMap<>();
-    private final Map<Courier.Receiver, String> failing = new HashMap<>();
+    private final Map<Receiver, NotificationSender> senders = new LinkedHashMap<>();
+
+    /** By cluster, because an incident's ID can change when a split fleet merges. */
     private final Map<String, Incident> open = new LinkedHashMap<>();
+
+    private final ClusterContexts contexts = new ClusterContexts();
+    private DeliveryGate gate = DeliveryGate.OPEN;
     private Untold untold = Untold.NOTHING;
-    private volatile Map<String, WatchPlan> plans = Map.of();
-    private NotifySettings settings;
-    private Map<Courier.Receiver, String> names = Map.of();
-    private @Nullable HttpClient client;
+    private final NotifySettings settings;
+    private Map<Receiver, String> names = Map.of();
+    private SortedMap<String, String> failing = new TreeMap<>();
+    private @Nullable ReceiverClient client;
     private @Nullable MessageConsumer<Incident> incidents;
     private @Nullable PollLoop loop;
 
@@ -87,12 +85,25 @@ public final class Notifier extends VerticleBase {
         this.clock = clock;
     }
 
+    /** Coordinates delivery with other agents. Call before deployment. */
+    public void useGate(DeliveryGate fleetGate) {
+        gate = fleetGate;
+    }
+
+    /** Sets the agent's ID and the source of its external URL, for links. Call before deployment. */
+    public void identify(String agentId, Supplier<@Nullable String> baseUrl) {
+        contexts.identify(agentId, baseUrl);
+    }
+
     @Override
     public Future<?> start() {
         BusCodec.registerAll(vertx.eventBus());
         incidents = vertx.eventBus().localConsumer(Addresses.INCIDENT, message -> hear(message.body()));
         loop = new PollLoop(Timers.of(vertx), clock, EVERY, () -> {
-            couriers.values().forEach(Courier::deliver);
+            if (contexts.takeChanged()) {
+                refreshAlerts();
+            }
+            senders.values().forEach(NotificationSender::flush);
             remember();
         });
         loop.start(Duration.ZERO);
@@ -105,7 +116,7 @@ public final class Notifier extends VerticleBase {
         if (loop != null) {
             loop.stop();
         }
-        couriers.values().forEach(Courier::stop);
+        senders.values().forEach(NotificationSender::stop);
         remember();
         return incidents == null ? Future.succeededFuture() : incidents.unregister();
     }
@@ -119,16 +130,15 @@ public final class Notifier extends VerticleBase {
             untold = left.untold();
             List<Incident> resolved = new ArrayList<>(left.resolved());
             Collections.reverse(resolved);
-            couriers.forEach((receiver, courier) -> courier.resume(left.untold().to(receiver.mark()), resolved));
+            senders.forEach((receiver, sender) -> restore(sender.outbox(), untold.to(receiver.key()), resolved));
             return Future.succeededFuture();
         });
     }
 
     private void remember() {
         Map<String, Set<String>> receivers = new HashMap<>();
-        couriers.forEach((receiver, courier) -> receivers
-                .computeIfAbsent(receiver.mark(), isNew -> new HashSet<>())
-                .addAll(courier.untold()));
+        senders.forEach((receiver, sender) ->
+                receivers.put(receiver.key(), sender.outbox().untold()));
         Untold present = new Untold(receivers);
         if (!present.equals(untold)) {
             untold = present;
@@ -140,115 +150,98 @@ public final class Notifier extends VerticleBase {
     public Future<Void> change(NotifySettings next) {
         return OnContext.run(context, () -> {
             configure(next);
+            senders.values().forEach(NotificationSender::flush);
             return Future.succeededFuture();
         });
     }
 
     /** Sets the clusters whose profiles and thresholds describe alerts. May be called from any thread. */
     public void watch(Collection<WatchPlan> watched) {
-        plans = watched.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan));
+        contexts.watch(watched);
     }
 
     private void hear(Incident incident) {
-        if (incident.resolved()) {
-            open.remove(incident.id());
-        } else {
-            open.put(incident.id(), incident);
+        Incident known = open.get(incident.watched());
+        if (known == null && !gate.handles(incident.watched())) {
+            return;
         }
-        couriers.values().forEach(courier -> courier.hear(incident));
+        if (!incident.resolved()) {
+            open.put(incident.watched(), incident);
+        } else if (known != null && known.id().equals(incident.id())) {
+            open.remove(incident.watched());
+        }
+        for (NotificationSender sender : senders.values()) {
+            sender.outbox().hear(incident);
+            sender.flush();
+        }
+    }
+
+    /** Applies reloaded labels and links to the alerts that are already firing. */
+    private void refreshAlerts() {
+        senders.forEach((receiver, sender) -> {
+            if (receiver.kind() == Kind.ALERTMANAGER) {
+                open.values().forEach(sender.outbox()::hear);
+            }
+        });
     }
 
     private void configure(NotifySettings next) {
-        settings = next;
-        Map<Courier.Receiver, Outbox> wanted = receivers(next);
-        couriers.values().removeIf(courier -> {
-            boolean leaves = !wanted.containsKey(courier.receiver());
-            if (leaves) {
-                courier.stop();
-                failures.remove(courier.receiver());
+        contexts.useRunbook(next.runbookUrl());
+        Map<Receiver, String> wanted = ReceiverNames.of(next);
+        Map<Receiver, Outbox> replaced = new LinkedHashMap<>();
+        senders.forEach((receiver, sender) -> {
+            sender.outbox().retryRejected();
+            if (!wanted.containsKey(receiver)) {
+                sender.stop();
+                replaced.put(receiver, sender.outbox());
             }
-            return leaves;
         });
-        rename(ReceiverNames.of(next));
-        wanted.forEach((receiver, outbox) -> couriers.computeIfAbsent(receiver, isNew -> courier(receiver, outbox)));
+        senders.keySet().removeAll(replaced.keySet());
+        names.values().stream().filter(name -> !wanted.containsValue(name)).forEach(listener::receiverRemoved);
+        wanted.values().stream().filter(name -> !names.containsValue(name)).forEach(listener::receiverAdded);
+        names = wanted;
+        wanted.keySet().forEach(receiver -> senders.computeIfAbsent(receiver, added -> newSender(added, replaced)));
+        reportFailures();
     }
 
-    /** Who else is told may change what somebody is called. */
-    private void rename(Map<Courier.Receiver, String> next) {
-        SortedMap<String, String> failed = failing();
-        names.values().stream().filter(name -> !next.containsValue(name)).forEach(listener::receiverRemoved);
-        next.values().stream().filter(name -> !names.containsValue(name)).forEach(listener::receiverAdded);
-        names = next;
-        failing.keySet().retainAll(next.keySet());
-        if (!failing().equals(failed)) {
-            listener.failing(failing());
-        }
-    }
-
-    private Courier courier(Courier.Receiver receiver, Outbox outbox) {
+    /** A receiver that only has new settings or a new position keeps its pending resolutions. */
+    private NotificationSender newSender(Receiver receiver, Map<Receiver, Outbox> replaced) {
         if (client == null) {
-            client = vertx.createHttpClient(new HttpClientOptions().setKeepAlive(false));
+            client = new ReceiverClient(vertx, clock);
         }
-        Courier courier = new Courier(vertx, client, receiver, outbox, new Attempts(), clock);
-        open.values().forEach(courier::hear);
-        return courier;
-    }
-
-    private Map<Courier.Receiver, Outbox> receivers(NotifySettings settings) {
-        Map<Courier.Receiver, Outbox> receivers = new LinkedHashMap<>();
-        for (String base : settings.alertmanagers()) {
-            receivers.put(
-                    Courier.Receiver.alertmanager(base),
-                    new AlertmanagerOutbox(cluster -> new ConditionLookup(plans.get(cluster))));
-        }
-        for (Webhook webhook : settings.webhooks()) {
-            receivers.put(Courier.Receiver.webhook(webhook), new WebhookOutbox());
-        }
-        return receivers;
-    }
-
-    /** The reasons by name. */
-    private SortedMap<String, String> failing() {
-        SortedMap<String, String> reasons = new TreeMap<>();
-        names.forEach((receiver, name) -> {
-            String reason = failing.get(receiver);
-            if (reason != null) {
-                reasons.put(name, reason);
+        Outbox outbox = receiver.newOutbox(contexts::get, gate);
+        replaced.forEach((previous, pending) -> {
+            if (previous.key().equals(receiver.key()) || previous.config().equals(receiver.config())) {
+                restore(outbox, pending.untold(), pending.queued());
             }
         });
-        return reasons;
+        open.values().forEach(outbox::hear);
+        return new NotificationSender(receiver, outbox, client, gate, this::completed, Timers.of(vertx), clock);
     }
 
-    /** Whoever is not to be told any more has no name. */
-    private final class Attempts implements Courier.Listener {
-
-        @Override
-        public void attempted(Courier.Receiver receiver, @Nullable String failure) {
-            String name = names.get(receiver);
-            if (name != null) {
-                listener.attempted(name, failure == null);
-                asked(receiver, failure);
-            }
-        }
-
-        @Override
-        public void asked(Courier.Receiver receiver, @Nullable String failure) {
-            if (!names.containsKey(receiver)) {
-                return;
-            }
-            if (failure == null) {
-                recovered(receiver);
-            } else if (failures.merge(receiver, 1, Integer::sum) >= FAILING
-                    && !failure.equals(failing.put(receiver, failure))) {
-                listener.failing(failing());
-            }
-        }
+    private static void restore(Outbox outbox, Set<String> ids, List<Incident> changes) {
+        outbox.resume(ids);
+        changes.stream().filter(change -> ids.contains(change.id())).forEach(outbox::hear);
     }
 
-    private void recovered(Courier.Receiver receiver) {
-        failures.remove(receiver);
-        if (failing.remove(receiver) != null) {
-            listener.failing(failing());
+    private void completed(Receiver receiver, Outcome outcome) {
+        String name = names.get(receiver);
+        if (name != null && outcome != Outcome.PROBED) {
+            listener.attempted(name, outcome == Outcome.DELIVERED);
+        }
+        reportFailures();
+    }
+
+    private void reportFailures() {
+        SortedMap<String, String> reasons = new TreeMap<>();
+        senders.forEach((receiver, sender) -> {
+            if (sender.failure() != null) {
+                reasons.put(names.get(receiver), sender.failure());
+            }
+        });
+        if (!reasons.equals(failing)) {
+            failing = reasons;
+            listener.failing(reasons);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.face.notify;
 
 import io.quorumwatch.bus.Incident;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -11,12 +12,23 @@ interface Outbox {
     /** Something has happened to an incident. */
     void hear(Incident incident);
 
-    /** What it is to be told at this time, in one request; null for nothing. Asking changes nothing. */
+    /** What it is to be told at this time, in one request; null for nothing. */
     @Nullable
     Notification next(Instant now);
 
     /** It has been told this. */
     void delivered(Notification told, Instant now);
+
+    /** Holds the notification until {@link #retryRejected}, without blocking others. */
+    default void rejected(Notification notification) {}
+
+    /** Releases rejected notifications after a possible correction. */
+    default void retryRejected() {}
+
+    /** The undelivered changes, oldest first; empty for a receiver that is sent the whole state periodically. */
+    default List<Incident> queued() {
+        return List.of();
+    }
 
     /**
      * The incidents that it was told of, or is about to be, and not yet that they are over, by their ids; none where what an agent does not

@@ -1,11 +1,16 @@
 package io.quorumwatch.face.notify;
 
 import io.quorumwatch.config.AgentConfig.NotifySettings;
-import io.quorumwatch.config.AgentConfig.Webhook;
+import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.config.ReceiverConfig.Kind;
 import java.net.URI;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What receivers are called in metrics, health and log: host and port, for the rest of an address may hold secrets. Where several are reached
@@ -30,19 +35,26 @@ final class ReceiverNames {
         }
     }
 
-    static Map<Courier.Receiver, String> of(NotifySettings settings) {
-        Map<Courier.Receiver, Entry> entries = new LinkedHashMap<>();
-        int place = 0;
-        for (String base : settings.alertmanagers()) {
-            place++;
-            entries.putIfAbsent(Courier.Receiver.alertmanager(base), new Entry(server(base), "alertmanager", place));
+    /** Returns the distinct receivers with their names, in configuration order. */
+    static Map<Receiver, String> of(NotifySettings settings) {
+        Map<Receiver, Entry> entries = new LinkedHashMap<>();
+        Map<Kind, Integer> places = new EnumMap<>(Kind.class);
+        Map<String, Integer> keys = new HashMap<>();
+        Set<ReceiverConfig> seen = new HashSet<>();
+        for (ReceiverConfig config : settings.receivers()) {
+            int place = places.merge(config.kind(), 1, Integer::sum);
+            String url = ReceiverClient.postUrl(config.kind(), config.url());
+            if (seen.add(new ReceiverConfig(
+                    config.kind(), url, null, config.access(), config.secret(), config.minSeverity()))) {
+                // Journals contain this key. The hash is too short to reveal a secret URL.
+                String key = server(url) + '#' + Integer.toHexString(url.hashCode() & 0xffff);
+                int uses = keys.merge(key, 1, Integer::sum);
+                entries.put(
+                        new Receiver(uses == 1 ? key : key + "-" + uses, config),
+                        new Entry(server(url), config.kind().key(), place));
+            }
         }
-        place = 0;
-        for (Webhook webhook : settings.webhooks()) {
-            place++;
-            entries.putIfAbsent(Courier.Receiver.webhook(webhook), new Entry(server(webhook.url()), "webhook", place));
-        }
-        Map<Courier.Receiver, String> names = new LinkedHashMap<>();
+        Map<Receiver, String> names = new LinkedHashMap<>();
         entries.forEach((receiver, entry) -> names.put(receiver, entry.nameAmong(entries.values())));
         return names;
     }

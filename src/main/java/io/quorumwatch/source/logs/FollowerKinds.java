@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** Makes the follower of each kind of log. Used from one context. */
 final class FollowerKinds {
 
-    /** Each follower holds a connection, and all of one gateway's units go to the same host. */
-    private static final int MOST_CONNECTIONS = 1024;
-
     private static final int CHUNK_BYTES = 64 * 1024;
 
     private final Vertx vertx;
@@ -43,7 +40,8 @@ final class FollowerKinds {
                         vertx,
                         client(),
                         clock,
-                        new GatewayAddress(URI.create(setting(source, "url")), setting(source, "unit")),
+                        new GatewayAddress(
+                                URI.create(setting(source, "url")), setting(source, "unit"), source.access()),
                         listener);
             case "push" -> null;
             default -> throw new IllegalArgumentException("no kind of log: " + source.kind());
@@ -63,7 +61,7 @@ final class FollowerKinds {
                             .setMaxChunkSize(CHUNK_BYTES)
                             .setMetricsName("gateway"),
                     // A cleaner period of 0 would cancel somebody's timer when the client is closed (Vert.x 5.0.12).
-                    new PoolOptions().setHttp1MaxSize(MOST_CONNECTIONS).setCleanerPeriod(Integer.MAX_VALUE));
+                    new PoolOptions().setCleanerPeriod(Integer.MAX_VALUE));
         }
         return client;
     }

@@ -1,11 +1,14 @@
 package io.quorumwatch.source.logs;
 
-import io.vertx.core.http.HttpMethod;
+import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.client.Requests;
+import io.quorumwatch.config.MemberConfig.Access;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.RequestOptions;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +17,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url the address of its entries
  * @param unit the unit; a service when its name does not say what it is
+ * @param access credentials, TLS, headers and proxy
  */
-record GatewayAddress(URI url, String unit) {
+record GatewayAddress(URI url, String unit, Access access) {
 
     private static final Pattern TYPED =
             Pattern.compile(".*\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)");
 
     /** The last two entries, since with a negative skip the server counts its position past the end as one. */
-    RequestOptions last(Duration connecting) {
-        return request("", connecting).putHeader("Range", "entries=:-1:2");
+    Future<HttpClientRequest> last(Requests requests) {
+        return request(requests, "", ":-1:2");
     }
 
     /**
@@ -30,24 +34,18 @@ record GatewayAddress(URI url, String unit) {
      * follows the cursor's entry the server does not skip it, and when it is gone it would skip another. The cursor is sent alone
      * because systemd 256 and later reject a skip without a count.
      */
-    RequestOptions follow(@Nullable String cursor, Duration connecting) {
-        RequestOptions request = request("follow&", connecting);
-        return cursor == null ? request : request.putHeader("Range", "entries=" + cursor);
+    Future<HttpClientRequest> follow(Requests requests, @Nullable String cursor) {
+        return request(requests, "follow&", cursor);
     }
 
-    private RequestOptions request(String mode, Duration connecting) {
+    private Future<HttpClientRequest> request(Requests requests, String mode, @Nullable String range) {
         String name = TYPED.matcher(unit).matches() ? unit : unit + ".service";
-        String query = url.getRawQuery() == null ? "?" : "?" + url.getRawQuery() + "&";
-        boolean tls = "https".equalsIgnoreCase(url.getScheme());
-        String host = url.getHost();
-        return new RequestOptions()
-                .setMethod(HttpMethod.GET)
-                .setSsl(tls)
-                .setHost(host.startsWith("[") ? host.substring(1, host.length() - 1) : host)
-                .setPort(url.getPort() >= 0 ? url.getPort() : tls ? 443 : 80)
-                .setURI(url.getRawPath() + query + mode + "_SYSTEMD_UNIT="
-                        + URLEncoder.encode(name, StandardCharsets.UTF_8))
-                .setConnectTimeout(connecting.toMillis())
-                .putHeader("Accept", "application/json");
+        URI entries = URI.create(url + (url.getRawQuery() == null ? "?" : "&") + mode + "_SYSTEMD_UNIT="
+                + URLEncoder.encode(name, StandardCharsets.UTF_8));
+        RequestOptions options = new RequestOptions().putHeader("Accept", "application/json");
+        if (range != null) {
+            options.putHeader("Range", "entries=" + range);
+        }
+        return requests.open(Endpoint.of(entries, access), options);
     }
 }

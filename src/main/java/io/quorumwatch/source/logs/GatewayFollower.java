@@ -1,5 +1,7 @@
 package io.quorumwatch.source.logs;
 
+import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.Requests;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
@@ -8,8 +10,8 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.RequestOptions;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -34,7 +36,7 @@ final class GatewayFollower implements LogFollower {
 
     private static final long MOST_LAST_BYTES = 4L * EntryStream.LONGEST_ENTRY;
 
-    private final HttpClient client;
+    private final Requests requests;
     private final GatewayAddress address;
     private final FollowState state;
     private final Retry retry;
@@ -43,8 +45,8 @@ final class GatewayFollower implements LogFollower {
     private @Nullable GatewayQuestion asked;
     private Runnable overdue = () -> {};
 
-    GatewayFollower(Vertx vertx, HttpClient client, AgentClock clock, GatewayAddress address, Listener listener) {
-        this.client = client;
+    GatewayFollower(Vertx vertx, HttpClientAgent client, AgentClock clock, GatewayAddress address, Listener listener) {
+        requests = new Requests(client, new AccessFiles(vertx.fileSystem(), CONNECTING));
         this.address = address;
         state = new FollowState(listener);
         Timers timers = Timers.of(vertx);
@@ -68,24 +70,24 @@ final class GatewayFollower implements LogFollower {
     }
 
     private void askForLast() {
-        ask(address.last(CONNECTING), MOST_LAST_BYTES, ANSWERING, LastEntries::new);
+        ask(address.last(requests), MOST_LAST_BYTES, ANSWERING, LastEntries::new);
         overdue = () -> lost(LossReason.TIMEOUT, "no response within " + ANSWERING.toSeconds() + " s");
     }
 
     private void follow() {
         entries.restart();
-        ask(address.follow(entries.cursor(), CONNECTING), MOST_BYTES, SILENCE, NewEntries::new);
+        ask(address.follow(requests, entries.cursor()), MOST_BYTES, SILENCE, NewEntries::new);
         overdue = this::askForLast;
     }
 
     private void ask(
-            RequestOptions request,
+            Future<HttpClientRequest> request,
             long mostBytes,
             Duration patience,
             Function<GatewayFollower, GatewayQuestion.Listener> hearing) {
         hangUp();
         deadline.setIn(patience);
-        asked = GatewayQuestion.ask(client, request, mostBytes, hearing.apply(this));
+        asked = GatewayQuestion.ask(request, mostBytes, hearing.apply(this));
     }
 
     private void hangUp() {

@@ -2,10 +2,8 @@ package io.quorumwatch.source.logs;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.RequestOptions;
 import org.jspecify.annotations.Nullable;
 
 /** One question to a gateway and its answer, taken as it comes. Used from one context. */
@@ -39,9 +37,9 @@ final class GatewayQuestion {
     }
 
     /** Asks. The answer ends after so many bytes, as if it were complete. */
-    static GatewayQuestion ask(HttpClient client, RequestOptions options, long mostBytes, Listener listener) {
+    static GatewayQuestion ask(Future<HttpClientRequest> request, long mostBytes, Listener listener) {
         GatewayQuestion question = new GatewayQuestion(mostBytes, listener);
-        client.request(options).onComplete(connected -> {
+        request.onComplete(connected -> {
             if (connected.failed()) {
                 question.fail(LossReason.UNREACHABLE, connected.cause());
             } else {

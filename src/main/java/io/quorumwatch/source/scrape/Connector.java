@@ -1,21 +1,21 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.client.Requests;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpConnectOptions;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +62,7 @@ final class Connector {
     private final HttpClientAgent client;
     private final MemberAddresses addresses;
     private final AccessFiles access;
+    private final Requests requests;
     private final Duration timeout;
     private final ScrapeSettings settings;
 
@@ -81,16 +82,20 @@ final class Connector {
                         .setMaxHeaderSize(LARGEST_HEAD)
                         .setMetricsName("scrape"),
                 new PoolOptions().setCleanerPeriod(NEVER_CLEANS));
+        this.requests = new Requests(client, access);
         this.addresses = new MemberAddresses(vertx, client);
     }
 
     /** Connects; fails with what {@link LookError#whileConnecting} knows. */
     Future<Opened> open(Target target) {
-        return access.authorization(target.access())
-                .map(authorization -> request(target, authorization))
-                .compose(request -> options(target)
-                        .compose(options -> addresses.connect(options, target.host(), target.port()))
-                        .map(connection -> opened(connection, request)));
+        Endpoint endpoint = target.endpoint();
+        return requests.prepare(endpoint, defaults()).compose(request -> {
+            // A proxy resolves the member's name itself.
+            Future<HttpClientConnection> connected = target.access().client().proxy() == null
+                    ? addresses.connect(request, target.host(), target.port())
+                    : requests.connect(endpoint, request);
+            return connected.map(connection -> opened(connection, request));
+        });
     }
 
     private static Opened opened(HttpClientConnection connection, RequestOptions request) {
@@ -99,7 +104,8 @@ final class Connector {
         HttpConnection itself = connection.exceptionHandler(ignored -> {});
         TcpKeepAlive.enable(itself);
         TlsSessions.preventResumption(itself);
-        return new Opened(connection, request, BodyTap.of(itself));
+        RequestOptions scrape = new RequestOptions().setURI(request.getURI()).setHeaders(request.getHeaders());
+        return new Opened(connection, scrape, BodyTap.of(itself));
     }
 
     /** Reads the member's basic authentication password. */
@@ -112,26 +118,12 @@ final class Connector {
         return client.close();
     }
 
-    private Future<HttpConnectOptions> options(Target target) {
-        HttpConnectOptions options = new HttpConnectOptions()
-                .setServer(SocketAddress.inetSocketAddress(target.port(), target.host()))
-                .setHost(target.verifiedName())
-                .setPort(target.port())
-                .setSsl(target.tls());
-        return target.tls() ? access.tls(target.access()).map(options::setSslOptions) : Future.succeededFuture(options);
-    }
-
-    private RequestOptions request(Target target, Optional<String> authorization) {
+    private RequestOptions defaults() {
         MultiMap headers = HttpHeaders.headers()
-                .set(HttpHeaders.HOST, target.authority())
                 .set(HttpHeaders.ACCEPT, ACCEPT)
                 .set(HttpHeaders.ACCEPT_ENCODING, settings.gzip() ? "gzip" : "identity")
                 .set(HttpHeaders.USER_AGENT, settings.userAgent())
                 .set("X-Prometheus-Scrape-Timeout-Seconds", Double.toString(timeout.toMillis() / 1000.0));
-        authorization.ifPresent(value -> headers.set(HttpHeaders.AUTHORIZATION, value));
-        return new RequestOptions()
-                .setMethod(HttpMethod.GET)
-                .setURI(target.path())
-                .setHeaders(headers);
+        return new RequestOptions().setMethod(HttpMethod.GET).setHeaders(headers);
     }
 }

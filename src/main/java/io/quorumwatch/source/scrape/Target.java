@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
 import java.net.URI;
@@ -25,32 +26,26 @@ record Target(
      * @throws IllegalArgumentException when the address is not an {@code http} or {@code https} one with a host
      */
     static Target of(URI metrics, MemberConfig.Access access) {
-        boolean tls = "https".equalsIgnoreCase(metrics.getScheme());
-        String host = metrics.getHost();
-        if (host == null || !(tls || "http".equalsIgnoreCase(metrics.getScheme()))) {
-            throw new IllegalArgumentException("not an http or https address with a host: " + metrics);
-        }
-        int standardPort = tls ? 443 : 80;
-        int port = metrics.getPort() == -1 ? standardPort : metrics.getPort();
-        String authority = port == standardPort ? host : host + ":" + port;
-        String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-        String serverName = access.serverName();
-        return new Target(bare, port, tls, path(metrics), authority, serverName == null ? bare : serverName, access);
+        Endpoint parts = Endpoint.of(metrics, access);
+        return new Target(
+                parts.host(), parts.port(), parts.tls(), parts.path(), parts.authority(), parts.verifiedName(), access);
+    }
+
+    Endpoint endpoint() {
+        return new Endpoint(host, port, tls, path, authority, access);
     }
 
     /** The path with its last segment replaced. The query is kept, because a proxy may route or authorize by it. */
     String sibling(String segment) {
         int query = path.contains("?") ? path.indexOf('?') : path.length();
-        return path.substring(0, path.lastIndexOf('/', Math.max(0, query - 2)) + 1) + segment + path.substring(query);
+        return endpoint()
+                .requestTarget(path.substring(0, path.lastIndexOf('/', Math.max(0, query - 2)) + 1)
+                        + segment
+                        + path.substring(query));
     }
 
     /** Removes the secret parts of this address from a server's text. */
     String scrub(String text) {
         return Urls.scrub(text, URI.create("http://" + authority + path));
-    }
-
-    private static String path(URI metrics) {
-        String path = metrics.getRawPath() == null || metrics.getRawPath().isEmpty() ? "/" : metrics.getRawPath();
-        return metrics.getRawQuery() == null ? path : path + "?" + metrics.getRawQuery();
     }
 }

@@ -46,7 +46,7 @@ class CheckCommandTest {
         assertThat(text.code()).isZero();
         assertThat(text.outLines())
                 .contains(
-                        "  notify    http://127.0.0.1:9093",
+                        "  notify    alertmanager http://127.0.0.1:9093",
                         "warning: acme.mainnet.poll-every: a scrape interval of 16s detects a stalled round later than its deadline of 15s");
 
         Ended json = cli.run("check", "--config", file.toString(), "--format", "json");

@@ -85,7 +85,9 @@ class AlertTest {
                 List.of(conditions),
                 List.of(cause(DOWN, "Start m1"), cause(LOGINS, "Review the audit log")));
         return Alert.of(
-                incident, new ConditionLookup(Profiles.load().profile(cluster).plan(cluster)));
+                incident,
+                ClusterContext.of(
+                        cluster.name(), Profiles.load().profile(cluster).plan(cluster), "a1", null, null));
     }
 
     private static IncidentCondition firing(String key, Severity severity) {

@@ -13,12 +13,14 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class AlertmanagerOutboxTest {
 
-    private final AlertmanagerOutbox outbox = new AlertmanagerOutbox(cluster -> new ConditionLookup(null));
+    private final AlertmanagerOutbox outbox =
+            new AlertmanagerOutbox(cluster -> ClusterContext.withoutLinks(cluster, Map.of()));
 
     private static Instant after(int seconds) {
         return START.plusSeconds(seconds);

@@ -151,7 +151,7 @@ class NotifierVertxTest {
         tells(List.of(), new Webhook(url("/hook"), null));
         happens(Trouble.opened("kv"));
         assertThat(failing.poll(Waiting.SECONDS, TimeUnit.SECONDS)).containsEntry("127.0.0.1:" + port, "status 503");
-        assertThat(requests).as("one attempt may always fail").hasSize(Notifier.FAILING);
+        assertThat(requests).as("one attempt may always fail").hasSize(NotificationSender.FAILURE_THRESHOLD);
         requests.clear();
 
         status = 200;
@@ -207,6 +207,31 @@ class NotifierVertxTest {
         await(notifier.change(new NotifySettings(List.of(), List.of(new Webhook(url("/broken"), null)))));
         assertThat(failing.poll(Waiting.SECONDS, TimeUnit.SECONDS)).containsExactly(Map.entry(server, "status 500"));
         assertThat(told).containsExactly(server);
+    }
+
+    @Test
+    void aPendingResolutionSurvivesAChangeOfCredentials() throws Exception {
+        status = 401;
+        tells(List.of(), new Webhook(url("/hook"), null));
+        happens(Trouble.opened("kv").closed(Trouble.START.plusSeconds(9)));
+        assertThat(next().signature()).isNull();
+
+        Path secret = Files.writeString(directory.resolve("secret"), "corrected");
+        await(notifier.change(new NotifySettings(List.of(), List.of(new Webhook(url("/hook"), secret)))));
+        Request request = next();
+        while (request.signature() == null) {
+            request = next();
+        }
+        assertThat(request.body()).contains("\"state\":\"resolved\"");
+    }
+
+    @Test
+    void clustersThatTheGateDoesNotHandleAreIgnored() throws Exception {
+        notifier.useGate(new FakeGate());
+        tells(List.of(), new Webhook(url("/hook"), null));
+        happens(Trouble.opened(FakeGate.FOREIGN_CLUSTER));
+        happens(Trouble.opened("kv"));
+        assertThat(next().body()).contains("\"watched\":\"kv\"");
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.config.ReceiverConfig.Kind;
 import java.time.Instant;
 import java.util.List;
 
@@ -45,6 +47,19 @@ final class Trouble {
                         List.of(),
                         List.of(),
                         "start m2")));
+    }
+
+    static Incident paging(String watched) {
+        return in(watched, 0, IncidentState.OPENED, firing("quorum-lost", Severity.PAGE));
+    }
+
+    static ClusterContext context(String cluster) {
+        return ClusterContext.of(cluster, null, "a1", "https://watch.test/prefix", null);
+    }
+
+    static Outbox outbox(Kind kind, DeliveryGate gate) {
+        return new Receiver("receiver", ReceiverConfig.of(kind, "http://127.0.0.1/", null))
+                .newOutbox(Trouble::context, gate);
     }
 
     static Incident opened(String watched) {

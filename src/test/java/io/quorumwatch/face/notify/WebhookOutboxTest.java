@@ -7,6 +7,7 @@ import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.config.ReceiverConfig.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class WebhookOutboxTest {
 
-    private final WebhookOutbox outbox = new WebhookOutbox();
+    private final Outbox outbox = Trouble.outbox(Kind.WEBHOOK, DeliveryGate.OPEN);
 
     /** All that is told now, one after the other. */
     private List<Incident> told() {
@@ -59,11 +60,11 @@ class WebhookOutboxTest {
 
     @Test
     void forAReceiverThatNeverComesBackOnlySoManyWait() {
-        for (int i = 0; i < WebhookOutbox.MOST_WAITING + 5; i++) {
+        for (int i = 0; i < IncidentOutbox.MAX_QUEUED + 5; i++) {
             outbox.hear(Trouble.opened("c" + i));
         }
         List<Incident> told = told();
-        assertThat(told).hasSize(WebhookOutbox.MOST_WAITING);
+        assertThat(told).hasSize(IncidentOutbox.MAX_QUEUED);
         assertThat(told.get(0).watched()).isEqualTo("c5");
     }
 

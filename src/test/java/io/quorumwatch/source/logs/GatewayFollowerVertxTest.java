@@ -4,10 +4,13 @@ import static io.quorumwatch.source.logs.Following.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +56,19 @@ class GatewayFollowerVertxTest {
 
     private LogSettings settings() {
         return LogSettings.in(directory);
+    }
+
+    @Test
+    void sendsCredentialsWithBothRequests() throws Exception {
+        FakeMember gateway = FakeMember.start(vertx, gateway(entry("c1", "old"), entry("c2", "new"), false));
+        Access access =
+                new Access(Files.writeString(directory.resolve("token"), "t0ken\n"), null, null, null, null, false);
+        LogSource source = new LogSource("gateway", at(gateway).logs().settings(), access);
+        MemberConfig member = new MemberConfig("s1", "committee", null, Access.PLAIN, source);
+        try (Following following = Following.of(vertx, settings(), member)) {
+            assertThat(following.next(2)).containsExactly("s1 log-followed", "s1 new");
+        }
+        assertThat(gateway.requests()).hasSize(2).allMatch(request -> request.contains("Bearer t0ken"));
     }
 
     @Test

@@ -7,10 +7,15 @@ import static io.quorumwatch.source.scrape.ScrapeFixture.scraping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.config.ClientOptions;
+import io.quorumwatch.config.ClientOptions.Header;
+import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.Secret;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.process.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.NetServerOptions;
@@ -21,6 +26,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -213,6 +219,34 @@ class AccessVertxTest {
         Look look = lookWith(vertx, member, "http", new Access(token, null, null, null, null, false));
         assertThat(look.failure()).isEqualTo(ScrapeFailure.ACCESS);
         assertThat(member.connections()).isZero();
+    }
+
+    private static Access proxied(int port) {
+        List<Header> headers = List.of(new Header("X-Tenant", new Secret.Inline("blue")));
+        ClientOptions client = new ClientOptions(null, null, headers, new Proxy(false, "127.0.0.1", port, null));
+        return new Access(null, null, null, null, null, false, null, client);
+    }
+
+    @Test
+    void scrapesThroughAProxyWithCustomHeaders(Vertx vertx) throws Exception {
+        FakeMember member = FakeMember.start(vertx, FakeAnswer.page(PAGE));
+        FakeMember proxy = FakeMember.start(vertx, FakeAnswer.page(PAGE));
+
+        assertThat(lookWith(vertx, member, "http", proxied(proxy.port())).failure())
+                .isNull();
+        assertThat(proxy.requests().get(0))
+                .startsWith("GET " + member.metrics() + " ")
+                .contains("X-Tenant: blue");
+        assertThat(member.connections()).isZero();
+    }
+
+    @Test
+    void aStoppedProxyIsNotReportedAsAStoppedMember(Vertx vertx) throws Exception {
+        FakeMember member = FakeMember.start(vertx, FakeAnswer.page(PAGE));
+        Access access = proxied(FreePorts.take(1).get(0));
+
+        assertThat(lookWith(vertx, member, "http", access).failure()).isEqualTo(ScrapeFailure.UNREACHABLE);
+        assertThat(lookWith(vertx, member, "https", access).failure()).isEqualTo(ScrapeFailure.UNREACHABLE);
     }
 
     @Test

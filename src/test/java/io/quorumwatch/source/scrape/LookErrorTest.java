@@ -6,6 +6,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.AccessUnreadable;
 import io.vertx.core.VertxException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.Urls;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,6 @@ class TargetTest {
     void refusesWhatCannotBeScraped(String address) {
         assertThatThrownBy(() -> Target.of(URI.create(address), Access.PLAIN))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(address);
+                .hasMessageContaining(Urls.redact(address));
     }
 }

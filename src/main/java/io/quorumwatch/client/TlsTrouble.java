@@ -1,4 +1,4 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.client;
 
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;

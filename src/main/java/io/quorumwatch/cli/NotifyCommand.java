@@ -1,0 +1,118 @@
+package io.quorumwatch.cli;
+
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.cli.console.CommandFailure;
+import io.quorumwatch.cli.console.Console;
+import io.quorumwatch.cli.console.ExitCode;
+import io.quorumwatch.cli.console.JsonLines;
+import io.quorumwatch.cli.console.OutputFormat;
+import io.quorumwatch.cli.console.TerminalText;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.face.notify.TestNotification;
+import io.quorumwatch.face.notify.TestNotification.Result;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code notify test}: checks that every receiver accepts a notification. */
+@Command(
+        description = "Test the notification receivers.",
+        exitCodeList = {ExitCode.OK_HELP, NotifyCommand.FAILED_HELP, ExitCode.USAGE_HELP})
+final class NotifyCommand extends CommandGroup {
+
+    static final String FAILED_HELP = "1:A receiver failed, or none is configured";
+
+    private final Console console;
+
+    NotifyCommand(Console console) {
+        this.console = console;
+    }
+
+    @Command(
+            name = "test",
+            description = "Send a test notification to every receiver. This can page the on-call engineer.",
+            exitCodeList = {ExitCode.OK_HELP, FAILED_HELP, ExitCode.USAGE_HELP})
+    int test(
+            @Option(
+                            names = {"-c", "--config"},
+                            required = true,
+                            paramLabel = "FILE",
+                            description = "The configuration file")
+                    Path file,
+            @Option(
+                            names = "--cluster",
+                            paramLabel = "NAME",
+                            description = "Add this cluster's labels, to test routing")
+                    @Nullable
+                    String cluster,
+            @Option(
+                            names = "--severity",
+                            paramLabel = "LEVEL",
+                            defaultValue = "info",
+                            description = "info (default), warning, page or critical")
+                    String level,
+            @Mixin OutputFormat format)
+            throws InvalidConfigException {
+        AgentConfig config = ConfigLoader.load(file, Commands.vocabulary(Profiles.load()));
+        if (config.notification().receivers().isEmpty()) {
+            throw CommandFailure.failed(file + " has no receivers; add one under 'notify'");
+        }
+        TestNotification notification = new TestNotification(
+                config.agent().id(),
+                severity(level),
+                cluster == null ? Map.of() : labels(config, cluster),
+                new SystemClock());
+        Vertx vertx = Vertx.vertx();
+        try {
+            List<Result> results =
+                    notification.send(vertx, config.notification()).await();
+            results.forEach(format.isJson() ? this::printJson : this::printText);
+            return results.stream().allMatch(result -> result.error() == null) ? ExitCode.OK : ExitCode.FAILED;
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    private static Severity severity(String level) {
+        return Stream.of(Severity.values())
+                .filter(severity -> severity.word().equalsIgnoreCase(level))
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.usage("--severity must be info, warning, page or critical"));
+    }
+
+    private static Map<String, String> labels(AgentConfig config, String name) {
+        return config.clusters().stream()
+                .filter(cluster -> cluster.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.usage("the configuration has no cluster named " + name))
+                .options()
+                .labels();
+    }
+
+    private void printText(Result result) {
+        String outcome = result.error() == null ? "ok" : "failed: " + TerminalText.escape(result.error());
+        console.out().printf("%-12s  %s  %s%n", result.kind().key(), result.receiver(), outcome);
+    }
+
+    private void printJson(Result result) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("kind", result.kind().key());
+        json.put("receiver", result.receiver());
+        json.put("ok", result.error() == null);
+        if (result.error() != null) {
+            json.put("error", result.error());
+        }
+        new JsonLines(console.out()).write(json);
+    }
+}

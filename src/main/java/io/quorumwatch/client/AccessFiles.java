@@ -1,0 +1,125 @@
+package io.quorumwatch.client;
+
+import io.quorumwatch.config.ClientOptions.Authorization;
+import io.quorumwatch.config.ClientOptions.Header;
+import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.Secret;
+import io.quorumwatch.config.SecretText;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.file.FileSystem;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Reads secret and certificate files off the event loop. Nothing is cached, so a rotated file applies to the next connection. */
+public final class AccessFiles {
+
+    private final FileSystem files;
+    private final Duration handshakeTimeout;
+
+    public AccessFiles(FileSystem files, Duration handshakeTimeout) {
+        this.files = files;
+        this.handshakeTimeout = handshakeTimeout;
+    }
+
+    /** Returns the configured headers, including {@code Authorization}. */
+    Future<MultiMap> headers(Access access) {
+        MultiMap headers = HttpHeaders.headers();
+        Future<?> added = Future.succeededFuture();
+        for (Header header : access.client().headers()) {
+            added = added.compose(previous -> secret(header.value())).map(value -> headers.add(header.name(), value));
+        }
+        return added.compose(all -> authorization(access))
+                .map(value -> value.isPresent() ? headers.set(HttpHeaders.AUTHORIZATION, value.get()) : headers)
+                // The message of a header validation error quotes the value.
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof IllegalArgumentException
+                                ? new AccessUnreadable("a header or token contains an invalid character")
+                                : failure));
+    }
+
+    private Future<Optional<String>> authorization(Access access) {
+        Authorization authorization = access.bearerTokenFile() == null
+                ? access.client().authorization()
+                : new Authorization("Bearer", new Secret.InFile(access.bearerTokenFile()));
+        if (authorization != null) {
+            return secret(authorization.credentials()).map(value -> Optional.of(authorization.type() + " " + value));
+        }
+        String user = access.basicUser();
+        return user == null
+                ? Future.succeededFuture(Optional.empty())
+                : password(access).map(password -> Optional.of(basic(user, password)));
+    }
+
+    /** Returns the basic authentication password, which is empty if none is configured. */
+    public Future<String> password(Access access) {
+        Secret password = access.basicPasswordFile() == null
+                ? access.client().basicPassword()
+                : new Secret.InFile(access.basicPasswordFile());
+        return password == null ? Future.succeededFuture("") : secret(password);
+    }
+
+    Future<ClientSSLOptions> tls(Access access) {
+        ClientSSLOptions options = new ClientSSLOptions();
+        options.setHostnameVerificationAlgorithm(access.insecureSkipVerify() ? "" : "HTTPS");
+        options.setTrustAll(access.insecureSkipVerify());
+        options.setSslHandshakeTimeout(handshakeTimeout.toMillis());
+        options.setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
+        return authority(access, options)
+                .compose(done -> identity(access, options))
+                .map(options);
+    }
+
+    private Future<?> authority(Access access, ClientSSLOptions options) {
+        return access.caFile() == null || access.insecureSkipVerify()
+                ? Future.succeededFuture()
+                : read(access.caFile())
+                        .map(certificates -> options.setTrustOptions(new PemTrustOptions().addCertValue(certificates)));
+    }
+
+    private Future<?> identity(Access access, ClientSSLOptions options) {
+        Access.Identity identity = access.identity();
+        return identity == null
+                ? Future.succeededFuture()
+                : read(identity.certificateFile())
+                        .compose(certificate -> read(identity.keyFile())
+                                .map(key -> options.setKeyCertOptions(new PemKeyCertOptions()
+                                        .setCertValue(certificate)
+                                        .setKeyValue(key))));
+    }
+
+    /** Returns the current value. Fails if the file is empty, as it can be during a rotation. */
+    public Future<String> secret(Secret secret) {
+        if (secret instanceof Secret.Inline inline) {
+            return Future.succeededFuture(inline.value());
+        }
+        Path file = ((Secret.InFile) secret).file();
+        return read(file).compose(content -> {
+            String value = SecretText.of(content.getBytes());
+            if (value.isEmpty()) {
+                return Future.failedFuture(new AccessUnreadable(file + " is empty"));
+            }
+            return SecretText.isOneLine(value)
+                    ? Future.succeededFuture(value)
+                    : Future.failedFuture(new AccessUnreadable(file + " is not one line of text"));
+        });
+    }
+
+    private Future<Buffer> read(Path file) {
+        return files.readFile(file.toString())
+                .recover(thrown -> Future.failedFuture(new AccessUnreadable("cannot read " + file, thrown)));
+    }
+
+    static String basic(String user, String password) {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,98 @@
+package io.quorumwatch.client;
+
+import io.quorumwatch.config.ClientOptions.Login;
+import io.quorumwatch.config.ClientOptions.Proxy;
+import io.quorumwatch.config.ListenAddress;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientConnection;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ProxyOptions;
+import io.vertx.core.net.ProxyType;
+import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+
+/** Creates requests with an endpoint's credentials, TLS settings, headers and proxy. Redirects are never followed. */
+public final class Requests {
+
+    private final HttpClientAgent client;
+    private final AccessFiles files;
+
+    public Requests(HttpClientAgent client, AccessFiles files) {
+        this.client = client;
+        this.files = files;
+    }
+
+    /** Returns an unsent request on a new connection, which the caller must close. */
+    public Future<HttpClientRequest> open(Endpoint endpoint, RequestOptions defaults) {
+        return prepare(endpoint, defaults)
+                .compose(options -> connect(endpoint, options).compose(connection -> {
+                    // Connection errors also fail the response, which is where the caller handles them.
+                    connection.exceptionHandler(ignored -> {});
+                    return connection
+                            .request(options)
+                            .map(request -> request.exceptionHandler(ignored -> {}))
+                            .recover(failure -> connection.close().transform(closed -> Future.failedFuture(failure)));
+                }));
+    }
+
+    /** Reads the endpoint's files and returns the options for both connection and request. Configured headers replace defaults. */
+    public Future<RequestOptions> prepare(Endpoint endpoint, RequestOptions defaults) {
+        RequestOptions options = new RequestOptions(defaults)
+                .setServer(SocketAddress.inetSocketAddress(endpoint.port(), endpoint.host()))
+                .setHost(endpoint.verifiedName())
+                .setPort(endpoint.port())
+                .setSsl(endpoint.tls())
+                .setURI(endpoint.requestTarget(endpoint.path()))
+                .putHeader(HttpHeaders.HOST, endpoint.authority());
+        return files.headers(endpoint.access())
+                .compose(headers -> {
+                    headers.names().forEach(options::removeHeader);
+                    options.getHeaders().addAll(headers);
+                    return applyProxy(endpoint, options);
+                })
+                .compose(proxied -> endpoint.tls()
+                        ? files.tls(endpoint.access()).map(options::setSslOptions)
+                        : Future.succeededFuture(options));
+    }
+
+    /** Connects. Failures name the proxy, so that a stopped proxy is not mistaken for a stopped server. */
+    public Future<HttpClientConnection> connect(Endpoint endpoint, RequestOptions prepared) {
+        Proxy proxy = endpoint.access().client().proxy();
+        return client.connect(prepared).recover(failure -> {
+            if (proxy != null && (failure instanceof ConnectException || failure instanceof UnknownHostException)) {
+                return Future.failedFuture(new IOException(
+                        "via proxy " + new ListenAddress(proxy.host(), proxy.port()) + ": " + failure.getMessage()));
+            }
+            return Future.failedFuture(failure);
+        });
+    }
+
+    private Future<?> applyProxy(Endpoint endpoint, RequestOptions options) {
+        Proxy proxy = endpoint.access().client().proxy();
+        if (proxy == null) {
+            return Future.succeededFuture();
+        }
+        Login login = proxy.login();
+        if (endpoint.isForwarded()) {
+            options.setServer(SocketAddress.inetSocketAddress(proxy.port(), proxy.host()));
+            return login == null
+                    ? Future.succeededFuture()
+                    : files.secret(login.password())
+                            .map(password -> options.putHeader(
+                                    HttpHeaders.PROXY_AUTHORIZATION, AccessFiles.basic(login.username(), password)));
+        }
+        ProxyOptions tunnel = new ProxyOptions()
+                .setType(proxy.socks() ? ProxyType.SOCKS5 : ProxyType.HTTP)
+                .setHost(proxy.host())
+                .setPort(proxy.port());
+        Future<ProxyOptions> authenticated = login == null
+                ? Future.succeededFuture(tunnel)
+                : files.secret(login.password()).map(tunnel.setUsername(login.username())::setPassword);
+        return authenticated.map(options::setProxyOptions);
+    }
+}

@@ -1,0 +1,103 @@
+package io.quorumwatch.config;
+
+import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.ReceiverConfig.Kind;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the {@code notify} section. */
+final class NotifyReader {
+
+    private static final String ALERTS_PATH = "/api/v2/alerts";
+    private static final URI PAGERDUTY_URL = URI.create("https://events.pagerduty.com/v2/enqueue");
+    private static final List<String> SEVERITIES = List.of("info", "warning", "page", "critical");
+
+    private final FilePaths files;
+    private final List<ReceiverConfig> receivers = new ArrayList<>();
+
+    private NotifyReader(FilePaths files) {
+        this.files = files;
+    }
+
+    static NotifySettings read(Section section, FilePaths files) {
+        NotifyReader reader = new NotifyReader(files);
+        reader.addAll(Kind.ALERTMANAGER, section.find("alertmanagers"));
+        reader.addAll(Kind.WEBHOOK, section.find("webhooks", "webhook-configs"));
+        reader.addAll(Kind.SLACK, section.find("slack", "slack-configs"));
+        reader.addAll(Kind.PAGERDUTY, section.find("pagerduty", "pagerduty-configs"));
+        Setting runbook = section.find("runbook-url");
+        section.close();
+        return ReceiverConfig.settings(reader.receivers, runbook == null ? null : HttpAddress.read(runbook, "/"));
+    }
+
+    /** A single receiver needs no list. */
+    private void addAll(Kind kind, @Nullable Setting setting) {
+        if (setting == null || setting.isNothing()) {
+            return;
+        }
+        for (Setting item : setting.isList() ? setting.items() : List.of(setting)) {
+            ReceiverConfig receiver = item.isMapping() ? fromMapping(kind, item.section()) : fromString(kind, item);
+            if (receiver == null) {
+                continue;
+            }
+            if (kind == Kind.ALERTMANAGER
+                    && URI.create(receiver.url()).getPath().endsWith(ALERTS_PATH)) {
+                String url = Urls.redact(receiver.url());
+                item.refuse(
+                        OneLine.quoted(url),
+                        "the base URL of Alertmanager (" + ALERTS_PATH + " is appended automatically)",
+                        url.replace(ALERTS_PATH, ""));
+            }
+            receivers.add(receiver);
+        }
+    }
+
+    private static @Nullable ReceiverConfig fromString(Kind kind, Setting item) {
+        if (kind != Kind.PAGERDUTY) {
+            return receiver(kind, EndpointSetting.ofUrl(item, defaultPath(kind)), null, null);
+        }
+        String key = SecretSetting.text(item);
+        if (key != null && !key.matches("[A-Za-z0-9]{32}")) {
+            SecretSetting.refuse(item, "an integration key of 32 characters, or {routing-key-file: FILE}");
+        }
+        return key == null ? null : ReceiverConfig.of(kind, PAGERDUTY_URL.toString(), new Secret.Inline(key));
+    }
+
+    private @Nullable ReceiverConfig fromMapping(Kind kind, Section keys) {
+        String path = defaultPath(kind);
+        EndpointSetting endpoint = switch (kind) {
+            case ALERTMANAGER -> EndpointSetting.require(keys, files, path, "the base URL of an Alertmanager");
+            case WEBHOOK -> EndpointSetting.require(keys, files, path, "the URL of the receiver");
+            case SLACK -> EndpointSetting.require(keys, files, path, "the URL of a Slack incoming webhook");
+            case PAGERDUTY -> EndpointSetting.withDefault(keys, files, PAGERDUTY_URL);
+        };
+        Secret secret = switch (kind) {
+            case WEBHOOK -> SecretSetting.inFile(keys.find("secret-file"), files);
+            case PAGERDUTY -> SecretSetting.require(keys, "routing-key", files);
+            case ALERTMANAGER, SLACK -> null;
+        };
+        Setting severity = kind == Kind.SLACK || kind == Kind.PAGERDUTY ? keys.find("min-severity") : null;
+        keys.close();
+        return receiver(kind, endpoint, secret, severity == null ? null : severity.oneOf(SEVERITIES));
+    }
+
+    private static @Nullable ReceiverConfig receiver(
+            Kind kind, @Nullable EndpointSetting endpoint, @Nullable Secret secret, @Nullable String minSeverity) {
+        return endpoint == null
+                ? null
+                : new ReceiverConfig(
+                        kind,
+                        endpoint.url().toString(),
+                        endpoint.urlFile(),
+                        endpoint.access(),
+                        secret,
+                        Objects.requireNonNullElse(minSeverity, kind.defaultSeverity()));
+    }
+
+    private static String defaultPath(Kind kind) {
+        return kind == Kind.ALERTMANAGER ? "" : "/";
+    }
+}

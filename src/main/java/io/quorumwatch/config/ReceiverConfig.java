@@ -1,0 +1,86 @@
+package io.quorumwatch.config;
+
+import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.AgentConfig.Webhook;
+import io.quorumwatch.config.MemberConfig.Access;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One notification receiver.
+ *
+ * @param url where to post; for Alertmanager, the base URL
+ * @param urlFile the file that the URL came from, which is read again for each delivery
+ * @param access credentials, TLS, headers and proxy
+ * @param secret a webhook's signing secret or PagerDuty's routing key
+ * @param minSeverity the lowest severity that Slack or PagerDuty receives: info, warning, page or critical
+ */
+public record ReceiverConfig(
+        Kind kind,
+        String url,
+        @Nullable Path urlFile,
+        Access access,
+        @Nullable Secret secret,
+        String minSeverity) {
+
+    /** The protocol of a receiver. */
+    public enum Kind {
+        ALERTMANAGER,
+        WEBHOOK,
+        SLACK,
+        PAGERDUTY;
+
+        /** Returns the name used in output. */
+        public String key() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        String defaultSeverity() {
+            return this == PAGERDUTY ? "page" : "info";
+        }
+    }
+
+    /** Creates a receiver with default settings. */
+    public static ReceiverConfig of(Kind kind, String url, @Nullable Secret secret) {
+        return new ReceiverConfig(kind, url, null, Access.PLAIN, secret, kind.defaultSeverity());
+    }
+
+    /** Whether the content of a URL file is usable. */
+    public static boolean isValidUrl(String text) {
+        return HttpAddress.parseValid(text, "/") != null;
+    }
+
+    /** Returns the notification settings for these receivers. */
+    public static NotifySettings settings(List<ReceiverConfig> receivers, @Nullable URI runbookUrl) {
+        List<String> alertmanagers = receivers.stream()
+                .filter(each -> each.kind == Kind.ALERTMANAGER)
+                .map(ReceiverConfig::url)
+                .toList();
+        List<Webhook> webhooks = receivers.stream()
+                .filter(each -> each.kind == Kind.WEBHOOK)
+                .map(each -> new Webhook(each.url, SecretSetting.file(each.secret)))
+                .toList();
+        return new NotifySettings(alertmanagers, webhooks, receivers, runbookUrl);
+    }
+
+    static List<ReceiverConfig> listOf(List<String> alertmanagers, List<Webhook> webhooks) {
+        return Stream.concat(
+                        alertmanagers.stream().map(url -> of(Kind.ALERTMANAGER, url, null)),
+                        webhooks.stream()
+                                .map(hook -> of(
+                                        Kind.WEBHOOK,
+                                        hook.url(),
+                                        hook.secretFile() == null ? null : new Secret.InFile(hook.secretFile()))))
+                .toList();
+    }
+
+    /** Returns the kind and the redacted URL. */
+    @Override
+    public String toString() {
+        return kind.key() + " " + Urls.redact(url);
+    }
+}

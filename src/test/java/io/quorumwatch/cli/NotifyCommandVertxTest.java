@@ -1,0 +1,219 @@
+package io.quorumwatch.cli;
+
+import static io.quorumwatch.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.cli.CliHarness.Ended;
+import io.quorumwatch.testing.MockReceiver;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Follows the client settings from the configuration file to the wire. */
+class NotifyCommandVertxTest {
+
+    private static final Path TLS = Path.of("src/test/resources/tls").toAbsolutePath();
+    private static final String SECRET = "s3cr3t";
+    private static final String BASIC = "Basic dTpzM2NyM3Q=";
+    private static final String TRUST = "ca_file: '" + TLS.resolve("authority.pem") + "', server_name: member.test";
+
+    private final Vertx vertx = Vertx.vertx();
+    private final NetClient upstream = vertx.createNetClient();
+
+    @TempDir
+    private Path directory;
+
+    private MockReceiver mock;
+
+    @BeforeEach
+    void start() throws Exception {
+        mock = new MockReceiver(vertx, new SystemClock(), new HttpServerOptions());
+        Files.writeString(directory.resolve("secret"), "\uFEFF" + SECRET + "\r\n");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        await(vertx.close());
+    }
+
+    private Ended run(String command, String receivers) throws IOException {
+        String yaml = "notify: {" + receivers
+                + "}\nclusters: [{name: kv, profile: etcd, labels: {team: storage}, members: ['http://MOCK']}]";
+        Path file =
+                Files.writeString(directory.resolve("config.yaml"), yaml.replace("MOCK", "127.0.0.1:" + mock.port()));
+        Ended ended = CliHarness.ofProgram()
+                .run(Stream.concat(Stream.of(command.split(" ")), Stream.of("--config", file.toString()))
+                        .toArray(String[]::new));
+        assertThat(ended.out() + ended.err()).doesNotContain(SECRET, BASIC, MockReceiver.ROUTING_KEY);
+        return ended;
+    }
+
+    private void assertDelivers(String receivers) throws IOException {
+        Ended ended = run("notify test", receivers);
+        assertThat(ended.code()).as("%s", ended).isZero();
+    }
+
+    private void useTls(ClientAuth clientAuth) throws Exception {
+        mock = new MockReceiver(
+                vertx,
+                new SystemClock(),
+                new HttpServerOptions()
+                        .setSsl(true)
+                        .setClientAuth(clientAuth)
+                        .setTrustOptions(new PemTrustOptions().addCertPath(TLS + "/agent.pem"))
+                        .setKeyCertOptions(new PemKeyCertOptions()
+                                .setCertPath(TLS + "/member.pem")
+                                .setKeyPath(TLS + "/member.key")));
+    }
+
+    @Test
+    void triesEveryReceiverWithTheClustersLabels() throws IOException {
+        String receivers =
+                "alertmanagers: ['http://u:s3cr3t@MOCK/am?key=s3cr3t'], webhooks: ['http://MOCK/hook'], slack: 'http://MOCK/slack/s3cr3t',"
+                        + " pagerduty: {url: 'http://MOCK', routing_key: " + MockReceiver.ROUTING_KEY + "}";
+        Ended ended = run("notify test --cluster kv --severity page", receivers);
+
+        assertThat(ended.code()).isZero();
+        assertThat(ended.outLines()).hasSize(4).allMatch(line -> line.endsWith(" ok"));
+        assertThat(mock.requests())
+                .filteredOn(request -> request.body().contains("storage"))
+                .extracting(MockReceiver.Request::uri)
+                .containsOnly("/am/api/v2/alerts?key=s3cr3t", "/hook", "/slack/s3cr3t", "/v2/enqueue");
+        assertThat(mock.requests())
+                .filteredOn(request -> request.uri().equals("/v2/enqueue"))
+                .extracting(request -> request.json().getString("event_action") + " "
+                        + request.json().getString("dedup_key"))
+                .containsExactly("trigger quorumwatch/quorumwatch-test", "resolve quorumwatch/quorumwatch-test");
+        assertThat(run("check", receivers).out()).contains("slack", "pagerduty");
+        assertThat(run("check --format json", receivers).out()).contains("slack", "pagerduty");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            url: 'http://u:s3cr%33t@MOCK'                                          | Authorization | Basic dTpzM2NyM3Q=
+            url: MOCK, basic-auth: {username: u, password-file: secret}            | Authorization | Basic dTpzM2NyM3Q=
+            url: MOCK, http_config: {basic_auth: {username: u, password: s3cr3t}}  | Authorization | Basic dTpzM2NyM3Q=
+            url: MOCK, bearer_token_file: secret                                   | Authorization | Bearer s3cr3t
+            url: MOCK, bearer_token: s3cr3t                                        | Authorization | Bearer s3cr3t
+            url: MOCK, authorization: {type: Token, credentials_file: secret}      | Authorization | Token s3cr3t
+            url: MOCK, headers: {x-api-key: {file: secret}}                        | X-Api-Key     | s3cr3t
+            url: MOCK, headers: {Host: alerts.test}                                | Host          | alerts.test
+            url: MOCK, http_headers: {A: {values: [b], files: [secret]}}           | A             | b,s3cr3t
+            """)
+    void sendsCredentialsAndHeaders(String settings, String header, String value) throws IOException {
+        assertDelivers("alertmanagers: [{" + settings + "}]");
+        assertThat(String.join(",", mock.requests().get(0).headers().getAll(header)))
+                .isEqualTo(value);
+    }
+
+    @Test
+    void verifiesTheServerAndPresentsAClientCertificate() throws Exception {
+        useTls(ClientAuth.REQUIRED);
+        String identity = ", cert_file: '" + TLS + "/agent.pem', key_file: '" + TLS + "/agent.key'}}";
+
+        assertThat(run("notify test", "webhooks: 'https://MOCK'").out()).contains("not signed by a trusted authority");
+        assertThat(run(
+                                "notify test",
+                                "webhooks: {url: 'https://MOCK', tls: {" + TRUST.replace("member.test", "other.test")
+                                        + identity)
+                        .out())
+                .contains("does not match the host name");
+        assertThat(mock.requests()).isEmpty();
+        assertDelivers("webhooks: {url: 'https://MOCK', tls_config: {" + TRUST + identity);
+        assertDelivers("webhooks: {url: 'https://MOCK', tls: {insecure-skip-verify: true" + identity);
+    }
+
+    @Test
+    void forwardsPlainHttpThroughAProxy() throws Exception {
+        MockReceiver proxy = new MockReceiver(vertx, new SystemClock(), new HttpServerOptions());
+        assertDelivers(
+                "webhooks: {url: 'http://MOCK/hook', proxy_url: 'http://u:s3cr3t@127.0.0.1:" + proxy.port() + "'}");
+
+        assertThat(proxy.requests().get(0).uri()).isEqualTo(mock.url("/hook"));
+        assertThat(proxy.requests().get(0).headers().get("Proxy-Authorization")).isEqualTo(BASIC);
+        assertThat(mock.requests()).isEmpty();
+    }
+
+    @Test
+    void tunnelsHttpsThroughAProxy() throws Exception {
+        useTls(ClientAuth.NONE);
+        List<String> tunnels = new CopyOnWriteArrayList<>();
+        HttpServer proxy = await(vertx.createHttpServer()
+                .requestHandler(request -> {
+                    tunnels.add(
+                            request.method() + " " + request.uri() + " " + request.getHeader("Proxy-Authorization"));
+                    var unused = request.toNetSocket().onSuccess(this::relayToMock);
+                })
+                .listen(0, "127.0.0.1"));
+        assertDelivers("alertmanagers: {url: 'https://MOCK', tls: {" + TRUST
+                + "}, proxy-url: 'http://u:s3cr3t@127.0.0.1:" + proxy.actualPort() + "'}");
+
+        assertThat(tunnels).containsExactly("CONNECT 127.0.0.1:" + mock.port() + " " + BASIC);
+        assertThat(mock.requests().get(0).headers().contains("Proxy-Authorization"))
+                .isFalse();
+    }
+
+    @Test
+    void tunnelsThroughASocksProxy() throws Exception {
+        List<Integer> ports = new CopyOnWriteArrayList<>();
+        int proxy = await(vertx.createNetServer()
+                        .connectHandler(socket -> socket.handler(greeting -> {
+                            socket.handler(connect -> {
+                                ports.add(connect.getUnsignedShort(connect.length() - 2));
+                                relayToMock(socket);
+                                var unusedReply =
+                                        socket.write(Buffer.buffer(new byte[] {5, 0, 0, 1, 0, 0, 0, 0, 0, 0}));
+                            });
+                            var unused = socket.write(Buffer.buffer(new byte[] {5, 0}));
+                        }))
+                        .listen(0, "127.0.0.1"))
+                .actualPort();
+        assertDelivers("alertmanagers: {url: MOCK, proxy-url: 'socks5://127.0.0.1:" + proxy + "'}");
+
+        assertThat(ports).containsExactly(mock.port());
+    }
+
+    private void relayToMock(NetSocket client) {
+        client.pause();
+        var unused = upstream.connect(mock.port(), "127.0.0.1")
+                .compose(server -> Future.join(client.pipeTo(server), server.pipeTo(client)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, check the credentials", "307, redirects are not followed"})
+    void reportsAFailureWithoutEchoingTheResponse(int status, String hint) throws IOException {
+        mock.failNext(status, "you sent " + BASIC, Map.of("Location", mock.url("/" + SECRET)));
+        Ended ended = run("notify test --format json", "slack: 'http://u:s3cr3t@MOCK/slack'");
+
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(ended.out()).contains("\"ok\":false", hint);
+        assertThat(mock.requests()).hasSize(1);
+    }
+
+    @Test
+    void failsWithoutReceiversOrWithAnUnknownCluster() throws IOException {
+        assertThat(run("notify test", "").err()).contains("has no receivers");
+        assertThat(run("notify test --cluster typo", "webhooks: MOCK").code()).isEqualTo(2);
+    }
+}
