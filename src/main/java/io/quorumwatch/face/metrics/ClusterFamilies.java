@@ -45,6 +45,14 @@ final class ClusterFamilies {
         FAMILIES.put(MetricNames.RAFT_COMMIT_INDEX, signal(Signal.COMMIT_INDEX));
         FAMILIES.put(MetricNames.RAFT_LAG_ENTRIES, memberFigure(Condition.MEMBER_LAGGING.key(), Figures.LAG_ENTRIES));
         FAMILIES.put(MetricNames.RAFT_LAG, memberFigure(Condition.MEMBER_LAGGING.key(), Figures.LAG_SECONDS));
+        FAMILIES.put(MetricNames.WAL_FSYNC, signal(Signal.FSYNC_P99));
+        FAMILIES.put(MetricNames.BACKEND_COMMIT, signal(Signal.BACKEND_COMMIT_P99));
+        FAMILIES.put(MetricNames.DATABASE_SIZE, signal(Signal.DATABASE_BYTES));
+        FAMILIES.put(MetricNames.DATABASE_QUOTA, signal(Signal.DATABASE_QUOTA_BYTES));
+        FAMILIES.put(
+                MetricNames.CLUSTER_INFO,
+                (samples, cluster, now) ->
+                        cluster.profile().ifPresent(profile -> samples.add(1, cluster.name(), profile)));
         FAMILIES.put(MetricNames.ROUNDS_FINALIZED, ClusterFamilies::roundsFinalized);
         FAMILIES.put(MetricNames.ROUND_AGE, ClusterFamilies::roundAge);
         FAMILIES.put(MetricNames.ROUND_INTERVAL, ClusterFamilies::roundInterval);

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,11 @@ final class ClusterMeters {
         condition.verdict(verdict);
         rounds.take(verdict.evidence());
         return true;
+    }
+
+    /** Empty before the first scrape. */
+    Optional<String> profile() {
+        return Optional.ofNullable(state).map(known -> known.plan().cluster().profile());
     }
 
     void bytesRead(long more) {

@@ -12,6 +12,7 @@ public enum MetricNames {
     INFO(Type.INFO, "info", "Version and name of this agent; always 1.", "version", "agent"),
     PROCESS_START_TIME(
             Type.GAUGE, "process_start_time_seconds", "Start time of the agent in seconds since the Unix epoch."),
+    CLUSTER_INFO(Type.INFO, "cluster_info", "Profile of the cluster; always 1.", "watched", "profile"),
     COMPONENT_STATUS(
             Type.GAUGE,
             "component_status",
@@ -85,6 +86,20 @@ public enum MetricNames {
             "Time since the leader was at the member's current index.",
             "watched",
             "member"),
+    WAL_FSYNC(
+            Type.GAUGE,
+            "wal_fsync_latency_seconds",
+            "Recent 99th percentile of the member's write-ahead log fsync latency.",
+            "watched",
+            "member"),
+    BACKEND_COMMIT(
+            Type.GAUGE,
+            "backend_commit_latency_seconds",
+            "Recent 99th percentile of the member's backend commit latency.",
+            "watched",
+            "member"),
+    DATABASE_SIZE(Type.GAUGE, "database_size_bytes", "Size of the member's database.", "watched", "member"),
+    DATABASE_QUOTA(Type.GAUGE, "database_quota_bytes", "Size limit of the member's database.", "watched", "member"),
     ROUNDS_FINALIZED(Type.COUNTER, "rounds_finalized_total", "Rounds finalized.", "watched"),
     ROUND_AGE(Type.GAUGE, "round_age_seconds", "Time since the last round was finalized.", "watched"),
     ROUND_INTERVAL(
@@ -210,6 +225,22 @@ public enum MetricNames {
             "member",
             "component",
             "cursor"),
+    FLEET_AGENTS(Type.GAUGE, "fleet_agents", "Live agents known to this agent, including itself."),
+    FLEET_JOINED(Type.GAUGE, "fleet_joined", "1 if this agent has joined its fleet, otherwise 0."),
+    FLEET_CONFIG_MISMATCHES(
+            Type.GAUGE, "fleet_config_mismatches", "Live agents whose configuration differs from this agent's."),
+    FLEET_REPLICAS(
+            Type.GAUGE,
+            "fleet_replicas",
+            "Live agents that watch the cluster. Every agent exports it for every cluster.",
+            "watched"),
+    FLEET_CLUSTER_READY(
+            Type.GAUGE, "fleet_cluster_ready", "0 while this agent is taking over the cluster, then 1.", "watched"),
+    FLEET_CUT_OFF(
+            Type.GAUGE,
+            "fleet_cut_off",
+            "1 if this agent cannot reach a cluster that another agent can, otherwise 0.",
+            "watched"),
     EVENT_LOOP_LAG(Type.HISTOGRAM, "event_loop_lag_seconds", "Timer delay on the agent's event loops."),
     PAUSES(Type.COUNTER, "pauses_total", "Pauses of the agent process that lasted two seconds or longer."),
     DETECTION_DELAY(
