@@ -98,9 +98,8 @@ public final class InspectCommand implements Callable<Integer> {
         }
         if (samples || meaning == null) {
             if (!findings.isEmpty()) {
-                console.err()
-                        .println("quorumwatch: warning: malformed lines were skipped, starting at line "
-                                + findings.get(0).line());
+                console.err().println("quorumwatch: warning: " + result.page().droppedLines());
+                findings.forEach(new PageText(console.err())::malformed);
             }
             new SampleLines(console.out()).write(result.page().samples());
             return ExitCode.OK;

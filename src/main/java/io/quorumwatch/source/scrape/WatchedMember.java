@@ -29,6 +29,7 @@ final class WatchedMember implements MemberClient.Listener {
     private final MemberClient client;
     private final ConnectionHabit habit = new ConnectionHabit();
     private final ExtraLooks extraLooks = new ExtraLooks();
+    private final DroppedLinesLogger droppedLines = new DroppedLinesLogger();
     private final AgentClock clock;
     private final ReadingOutlet outlet;
     private final Shared shared;
@@ -173,6 +174,7 @@ final class WatchedMember implements MemberClient.Listener {
     @Override
     public void ended(LookProgress progress, @Nullable LookError error, Page page) {
         Look look = progress.look(watched, member, clock.wall(), error, page).withProbe(probeAtStart);
+        droppedLines.onScrape(look, clock.nanos());
         MemberReading reading = outlet.pass(look, progress.arrivedBytes(), progress.took(clock.nanos()));
         latest = reading;
         prober.onScrape(look.failure(), reading.restarted());
