@@ -4,6 +4,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,7 +161,10 @@ public final class ExpositionParser implements PageParser {
         if (finished) {
             throw new IllegalStateException("the page is finished already");
         }
-        if (failure == null && begun.length() > 0) {
+        if (failure == null && isOneCommentWithCarriageReturns()) {
+            tally.addLine();
+            tally.refuse(Malformed.BAD_LINE_ENDING, begun.bytes(), 0, begun.length());
+        } else if (failure == null && begun.length() > 0) {
             memory.resume(position);
             readBegun();
             position = memory.position();
@@ -170,6 +174,13 @@ public final class ExpositionParser implements PageParser {
         }
         finished = true;
         return new PageResult(failure, tally.page(failure == null ? reader.samples() : List.of()));
+    }
+
+    private boolean isOneCommentWithCarriageReturns() {
+        return !tally.hasLines()
+                && begun.length() > 0
+                && begun.bytes()[0] == '#'
+                && IntStream.range(0, begun.length() - 1).anyMatch(at -> begun.bytes()[at] == '\r');
     }
 
     private void readBegun() {

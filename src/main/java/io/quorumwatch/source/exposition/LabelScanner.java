@@ -37,7 +37,7 @@ final class LabelScanner {
         while (at < to && line[at] != '}') {
             boolean quoted = line[at] == '"';
             int nameFrom = quoted ? at + 1 : at;
-            int nameTo = quoted ? QuotedText.end(line, nameFrom, to) : endOfLabelName(line, nameFrom, to);
+            int nameTo = quoted ? QuotedText.endOfName(line, nameFrom, to) : endOfLabelName(line, nameFrom, to);
             if (nameTo < 0 || (nameTo == nameFrom && !quoted)) {
                 return nameTo == QuotedText.BAD_ESCAPE ? Malformed.BAD_ESCAPE : Malformed.BAD_LABELS;
             }
@@ -48,9 +48,9 @@ final class LabelScanner {
                     return Malformed.BAD_LABELS;
                 }
                 int valueFrom = at + 1;
-                int valueTo = QuotedText.end(line, valueFrom, to);
+                int valueTo = QuotedText.endOfValue(line, valueFrom, to);
                 if (valueTo < 0) {
-                    return valueTo == QuotedText.BAD_ESCAPE ? Malformed.BAD_ESCAPE : Malformed.BAD_LABELS;
+                    return Malformed.BAD_LABELS;
                 }
                 Malformed refused = add(line, nameFrom, nameTo, valueFrom, valueTo);
                 if (refused != null) {
@@ -63,10 +63,9 @@ final class LabelScanner {
             } else {
                 return quoted ? Malformed.BAD_NAME : Malformed.BAD_LABELS;
             }
+            // Prometheus accepts labels without a comma between them.
             if (at < to && line[at] == ',') {
                 at = Characters.skipBlanks(line, at + 1, to);
-            } else if (at == to || line[at] != '}') {
-                return Malformed.BAD_LABELS;
             }
         }
         end = at + 1;

@@ -6,9 +6,9 @@ import io.quorumwatch.bus.Word;
 public enum Malformed implements Word {
     /** No metric name where one must be, two of them, or a character that no unquoted name may have. */
     BAD_NAME,
-    /** The label set is not closed, or not names and quoted values between commas. */
+    /** The label set is not closed, or not names and quoted values. */
     BAD_LABELS,
-    /** A backslash before anything but a backslash, a quote or an n. */
+    /** In a quoted name, a backslash before anything but a backslash, a quote or an n. */
     BAD_ESCAPE,
     /** No value, or not a decimal number, NaN or an infinity. */
     BAD_VALUE,
@@ -20,5 +20,7 @@ public enum Malformed implements Word {
     TOO_MANY_LABELS,
     NOT_UTF_8,
     /** It stands after {@code # EOF}, where OpenMetrics allows nothing. */
-    AFTER_EOF
+    AFTER_EOF,
+    /** Lines end with a carriage return alone, so the first comment would hide the whole response. */
+    BAD_LINE_ENDING
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What was read of one page.
@@ -36,5 +38,18 @@ public record Page(List<Sample> samples, long lines, long bytes, Map<Malformed, 
     public Page {
         samples = List.copyOf(samples);
         malformed = Map.copyOf(malformed);
+    }
+
+    /** Describes the malformed lines by reason, without quoting the member's text; null if there are none. */
+    public @Nullable String droppedLines() {
+        if (malformed.isEmpty()) {
+            return null;
+        }
+        int total = malformed.values().stream().mapToInt(Integer::intValue).sum();
+        String reasons = malformed.entrySet().stream()
+                .map(count -> count.getKey().word() + ": " + count.getValue())
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return total + " malformed " + (total == 1 ? "line" : "lines") + " dropped (" + reasons + ")";
     }
 }

@@ -58,6 +58,10 @@ final class PageTally {
         }
     }
 
+    boolean hasLines() {
+        return lines > 0;
+    }
+
     boolean isExposition() {
         return malformedLines <= understood;
     }

@@ -16,8 +16,17 @@ final class QuotedText {
 
     private QuotedText() {}
 
-    /** The position of the closing quote of the text that begins at {@code from}, or one of the two negative answers. */
-    static int end(byte[] bytes, int from, int to) {
+    /** Returns the position of a name's closing quote, {@link #OPEN} or {@link #BAD_ESCAPE}. */
+    static int endOfName(byte[] bytes, int from, int to) {
+        return end(bytes, from, to, true);
+    }
+
+    /** Returns the position of a label value's closing quote, or {@link #OPEN}. Unknown escapes are valid in values. */
+    static int endOfValue(byte[] bytes, int from, int to) {
+        return end(bytes, from, to, false);
+    }
+
+    private static int end(byte[] bytes, int from, int to, boolean strict) {
         for (int at = from; at < to; at++) {
             byte b = bytes[at];
             if (b == '"') {
@@ -25,7 +34,7 @@ final class QuotedText {
             }
             if (b == '\\') {
                 at++;
-                if (at < to && bytes[at] != '\\' && bytes[at] != '"' && bytes[at] != 'n') {
+                if (strict && at < to && !isEscapable(bytes[at])) {
                     return BAD_ESCAPE;
                 }
             }
@@ -33,7 +42,11 @@ final class QuotedText {
         return OPEN;
     }
 
-    /** What the range says, its escapes resolved; null when it is not UTF-8. Its escapes must have been checked. */
+    private static boolean isEscapable(byte b) {
+        return b == '\\' || b == '"' || b == 'n';
+    }
+
+    /** Decodes text whose closing quote has been found; null if it is not UTF-8. An unknown escape keeps its backslash. */
     static @Nullable String read(byte[] bytes, int from, int to) {
         boolean plain = true;
         for (int i = from; i < to; i++) {
@@ -45,7 +58,7 @@ final class QuotedText {
         byte[] resolved = new byte[to - from];
         int length = 0;
         for (int i = from; i < to; i++) {
-            if (bytes[i] == '\\') {
+            if (bytes[i] == '\\' && isEscapable(bytes[i + 1])) {
                 i++;
                 resolved[length++] = bytes[i] == 'n' ? (byte) '\n' : bytes[i];
             } else {
@@ -63,7 +76,7 @@ final class QuotedText {
         }
     }
 
-    /** How the text stands between quotes. Every text has exactly one such form, so the bytes of two can be compared unread. */
+    /** How the text stands between quotes. Every name has exactly one such form, so the bytes of two can be compared unread. */
     static byte[] write(String text) {
         return text.replace("\\", "\\\\")
                 .replace("\"", "\\\"")

@@ -49,8 +49,11 @@ final class TailReader {
 
     private int readTimestamp(byte[] line, int from, int to) {
         int at = number.read(line, from, to);
-        if (!ends(line, at, to) || !(Math.abs(number.value()) <= FARTHEST)) {
+        if (!ends(line, at, to) || !Double.isFinite(number.value())) {
             return NumberReader.NONE;
+        }
+        if (Math.abs(number.value()) > FARTHEST) {
+            return at; // Valid in OpenMetrics, but not representable: keep the sample without its timestamp.
         }
         inSeconds = !number.isWhole();
         timestamp = inSeconds ? Math.round(number.value() * 1000) : number.wholeValue();

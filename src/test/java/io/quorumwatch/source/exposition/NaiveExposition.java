@@ -21,10 +21,11 @@ final class NaiveExposition {
     private static final String BLANKS = "[ \\t]*+";
     private static final String NAME = "[a-zA-Z_:][a-zA-Z0-9_:]*+";
     private static final String QUOTED = "\"(?:[^\"\\\\]++|\\\\[\\\\\"n])*+\"";
+    private static final String VALUE = "\"(?:[^\"\\\\]++|\\\\[^\\n])*+\"";
     private static final String LABEL_NAME = "(?:[a-zA-Z_][a-zA-Z0-9_]*+|" + QUOTED + ")";
     private static final String ITEM =
-            "(" + LABEL_NAME + ")(?:" + BLANKS + "=" + BLANKS + "(" + QUOTED + "))?+" + BLANKS;
-    private static final String SET = "\\{" + BLANKS + "((?:" + plain(ITEM) + "(?:," + BLANKS + "|(?=\\})))*+)\\}";
+            "(" + LABEL_NAME + ")(?:" + BLANKS + "=" + BLANKS + "(" + VALUE + "))?+" + BLANKS;
+    private static final String SET = "\\{" + BLANKS + "((?:" + plain(ITEM) + "(?:," + BLANKS + ")?+)*+)\\}";
     private static final String NUMBER =
             "(?:[+-]?(?:(?:[0-9]++(?:\\.[0-9]*+)?|\\.[0-9]++)(?:[eE][+-]?[0-9]++)?|(?i:inf(?:inity)?))|(?i:nan))";
     private static final Pattern LINE =
@@ -34,7 +35,7 @@ final class NaiveExposition {
                     + NUMBER + ")(?:[ \\t]++(" + NUMBER + "))?)?" + BLANKS);
     private static final Pattern ITEMS = Pattern.compile(ITEM + "(?:," + BLANKS + ")?");
 
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([\\\\\"n])");
 
     final List<Sample> samples = new ArrayList<>();
     int malformed;
@@ -46,6 +47,10 @@ final class NaiveExposition {
 
     static NaiveExposition of(byte[] page) {
         NaiveExposition result = new NaiveExposition();
+        if (new String(page, StandardCharsets.ISO_8859_1).matches("#[^\r\n]*+\r[^\n]++")) {
+            result.malformed++;
+            return result;
+        }
         boolean ended = false;
         int from = 0;
         while (from < page.length) {
@@ -126,7 +131,7 @@ final class NaiveExposition {
         }
         String time = line.group(5);
         long timestamp = time == null ? Sample.NO_TIMESTAMP : timestamp(time);
-        if (time != null && timestamp == Sample.NO_TIMESTAMP) {
+        if (time != null && !Double.isFinite(number(time))) {
             return false;
         }
         List<String> strings = new ArrayList<>();
@@ -138,7 +143,7 @@ final class NaiveExposition {
             }
             strings.add(read);
         }
-        openMetrics |= line.group(6) != null || (time != null && (timestamp & 1) == 0);
+        openMetrics |= line.group(6) != null || (timestamp != Sample.NO_TIMESTAMP && (timestamp & 1) == 0);
         samples.add(new Sample(
                 strings.get(0), Labels.of(strings.subList(1, strings.size())), number(line.group(4)), timestamp));
         return true;

@@ -47,6 +47,8 @@ class SampleLineTest {
             strings = {
                 "up{a=\"1\",b=\"2\"} 3",
                 "up{a=\"1\",b=\"2\",} 3",
+                "up{ a=\"1\"\tb=\"2\" } 3",
+                "up{a=\"1\"b=\"2\"} 3",
                 "up { a = \"1\" , b = \"2\" , } 3",
                 "up{\ta=\"1\"\t,b=\"2\"}3",
                 "{\"up\",a=\"1\",b=\"2\"} 3",
@@ -61,6 +63,20 @@ class SampleLineTest {
     void resolvesTheThreeEscapes() {
         assertThat(sample("m{p=\"C:\\\\dir\\\"q\\\"\\nend\"} 1").labels().get("p"))
                 .isEqualTo("C:\\dir\"q\"\nend");
+    }
+
+    @Test
+    void keepsTheBackslashOfAnUnknownEscapeInAValue() {
+        assertThat(sample("m{p=\"\\wal\\\\x\\é\\n\"} 1 # {id=\"\\q\"} 2")
+                        .labels()
+                        .get("p"))
+                .isEqualTo("\\wal\\x\\é\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"31415926535897932384626", "-31415926535897932384626.25", "9223372036854775807", "4e40"})
+    void keepsASampleWhoseTimestampIsOutOfRange(String timestamp) {
+        assertThat(sample("up 7 " + timestamp)).isEqualTo(new Sample("up", Labels.NONE, 7, Sample.NO_TIMESTAMP));
     }
 
     @Test
@@ -127,10 +143,8 @@ class SampleLineTest {
                 "up{a:b=\"c\"} 1|BAD_LABELS",
                 "up{,} 1|BAD_LABELS",
                 "up{a=\"b\",,c=\"d\"} 1|BAD_LABELS",
-                "up{a=\"b\" c=\"d\"} 1|BAD_LABELS",
                 "up{|BAD_LABELS",
                 "up{a=\"b\\|BAD_LABELS",
-                "up{a=\"\\t\"} 1|BAD_ESCAPE",
                 "up{\"\\x\"=\"b\"} 1|BAD_ESCAPE",
                 "up{a=\"1\",a=\"2\"} 1|DUPLICATE_LABEL",
                 "up{a=\"1\",\"a\"=\"2\"} 1|DUPLICATE_LABEL",
@@ -144,7 +158,7 @@ class SampleLineTest {
                 "up +NaN|BAD_VALUE",
                 "up 1 later|BAD_TIMESTAMP",
                 "up 1 NaN|BAD_TIMESTAMP",
-                "up 1 99999999999999999999|BAD_TIMESTAMP",
+                "up 1 +Inf|BAD_TIMESTAMP",
                 "up 1 2 3|BAD_TIMESTAMP",
                 "up 1 # a comment|BAD_EXEMPLAR",
                 "up 1 # {} |BAD_EXEMPLAR",
