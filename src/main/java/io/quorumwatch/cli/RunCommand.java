@@ -1,8 +1,8 @@
 package io.quorumwatch.cli;
 
 import io.quorumwatch.Agent;
-import io.quorumwatch.Agents;
 import io.quorumwatch.cli.agent.AgentRun;
+import io.quorumwatch.cli.agent.ConfigWatcher;
 import io.quorumwatch.cli.agent.ListenOption;
 import io.quorumwatch.cli.agent.LogOptions;
 import io.quorumwatch.cli.agent.ReloadSignal;
@@ -13,6 +13,8 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.WebConfigLoader;
 import io.quorumwatch.profile.Profiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,8 +42,21 @@ final class RunCommand implements Callable<Integer> {
     /** The next one waits for so long: name servers are asked, and nothing else in it takes time. */
     private static final Duration RELOAD = Duration.ofSeconds(30);
 
-    @Option(names = "--config", required = true, paramLabel = "FILE", description = "Configuration file")
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private final ConfigWatcher watcher = new ConfigWatcher();
+
+    @Option(
+            names = {"-c", "--config"},
+            required = true,
+            paramLabel = "FILE",
+            description = "Configuration file")
     private @Nullable Path file;
+
+    @Option(
+            names = "--reload-on-change",
+            description = "Reload when the configuration or a file that it refers to changes")
+    private boolean reloadOnChange;
 
     @Mixin
     private LogOptions log = new LogOptions();
@@ -57,7 +72,7 @@ final class RunCommand implements Callable<Integer> {
         Path path = Objects.requireNonNull(file);
         Profiles profiles = Profiles.load();
         ConfigVocabulary vocabulary = Commands.vocabulary(profiles);
-        AgentConfig config = listen.applyTo(ConfigLoader.load(path, vocabulary));
+        AgentConfig config = load(path, vocabulary).config();
 
         log.start(config.agent().id());
         ConfigWarning.log(config);
@@ -65,22 +80,35 @@ final class RunCommand implements Callable<Integer> {
         run.stopOnSignal(() -> {}, log::stop);
         Agent agent = run.start(config, profiles, List.of());
         signal.ready(() -> reload(agent, path, vocabulary));
-        run.awaitStop();
+        run.awaitStop(POLL_INTERVAL, () -> {
+            if (reloadOnChange && watcher.poll()) {
+                signal.request();
+            }
+        });
         return ExitCode.OK;
+    }
+
+    private record Loaded(AgentConfig config, WebConfig web) {}
+
+    private Loaded load(Path path, ConfigVocabulary vocabulary) throws InvalidConfigException {
+        watcher.reset();
+        AgentConfig config = listen.applyTo(ConfigLoader.load(path, vocabulary, watcher::track));
+        Path web = config.http().webConfigFile();
+        return new Loaded(config, web == null ? WebConfig.OPEN : WebConfigLoader.load(web, watcher::track));
     }
 
     /** A new file is taken over as a whole or not at all; a bad one changes nothing and is heard of. */
     private void reload(Agent agent, Path path, ConfigVocabulary vocabulary) {
         try {
-            AgentConfig next = listen.applyTo(ConfigLoader.load(path, vocabulary));
+            Loaded next = load(path, vocabulary);
             Void done = AgentRun.await(
-                    agent.reload(next, Agents.loadWebConfig(next)),
+                    agent.reload(next.config(), next.web()),
                     RELOAD,
                     failure -> CommandFailure.failed(
                             failure instanceof TimeoutException
                                     ? "reload timed out after " + RELOAD.toSeconds() + " s"
                                     : String.valueOf(failure.getMessage())));
-            ConfigWarning.log(next);
+            ConfigWarning.log(next.config());
         } catch (InvalidConfigException | RuntimeException refused) {
             agent.refuseReload(String.valueOf(refused.getMessage()));
         }

@@ -43,7 +43,9 @@ public final class AgentRun {
      */
     private static final Duration SLOW_START = Duration.ofSeconds(30);
 
-    private static final Duration STOP = Duration.ofSeconds(10);
+    /** Includes up to 15 s for handing clusters over to other agents of a fleet. */
+    private static final Duration STOP = Duration.ofSeconds(25);
+
     private static final Logger logger = LoggerFactory.getLogger(AgentRun.class);
 
     /** A look must be judged within milliseconds, so a loop that is busy for this long is worth a line in the log. */
@@ -158,6 +160,15 @@ public final class AgentRun {
     /** Waits until the process is asked to end. */
     public void awaitStop() throws InterruptedException {
         stopped.await();
+    }
+
+    /** Waits until the agent has stopped, and runs the task on this thread at each interval until shutdown begins. */
+    public void awaitStop(Duration interval, Runnable task) throws InterruptedException {
+        while (!stopped.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!stopping) {
+                task.run();
+            }
+        }
     }
 
     /** Stops everything, within its time. */

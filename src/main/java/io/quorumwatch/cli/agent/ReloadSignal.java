@@ -19,7 +19,7 @@ public final class ReloadSignal {
     private final boolean ignored;
 
     private ReloadSignal(Signal signal) {
-        ignored = Signal.handle(signal, heard -> heard()).equals(SignalHandler.SIG_IGN);
+        ignored = Signal.handle(signal, heard -> request()).equals(SignalHandler.SIG_IGN);
     }
 
     /** From now on the signal does not end the process. */
@@ -32,7 +32,8 @@ public final class ReloadSignal {
         return new ReloadSignal(new Signal(name));
     }
 
-    private void heard() {
+    /** Requests a reload as the signal does. Reloads never overlap. */
+    public void request() {
         wanted.set(true);
         var unused = reload.thenAccept(this::answer);
     }
