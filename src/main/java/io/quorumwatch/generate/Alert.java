@@ -33,9 +33,6 @@ record Alert(
         String summary,
         String description) {
 
-    /** The last word on every condition, which outlives a restart of the agent. */
-    static final String LAST_WORD = "quorumwatch:condition_firing:last3m";
-
     /** One for each condition, then those about what no condition can tell: that nobody judges. */
     static List<Alert> all(Scope scope) {
         List<Alert> alerts = new ArrayList<>();
@@ -67,13 +64,46 @@ record Alert(
                         "cluster-unjudged",
                         "max without (instance, pod, component, status)"
                                 + " (quorumwatch_component_status{status!=\"ready\", watched!=\"" + ClusterConfig.AGENT
-                                + "\"}) == 1"
-                                + " unless on (watched) " + LAST_WORD + " == 1",
+                                + "\"} unless ignoring (component, status) " + RecordingRule.CUT_OFF.metric() + ") == 1"
+                                + " unless on (watched) " + RecordingRule.RETAINED.metric() + " == 1",
                         Duration.ofMinutes(5),
                         labels(Severity.WARNING, null),
                         "{{ $labels.watched }}: Cluster health is unknown",
                         "The cluster is not reported as ready, but no condition is firing: data is missing or stale."
-                                + " See /health for the reason and /api/v1/blind-spots for missing inputs."));
+                                + " See /health for the reason and /api/v1/blind-spots for missing inputs."),
+                new Alert(
+                        "fleet-split",
+                        "count without (instance, pod) (quorumwatch_fleet_joined == 0 or quorumwatch_fleet_agents"
+                                + " < ignoring (instance, pod) group_left () count without (instance, pod) (quorumwatch_fleet_agents))",
+                        Duration.ofMinutes(5),
+                        labels(Severity.WARNING, ClusterConfig.AGENT),
+                        "The Quorumwatch fleet is split",
+                        "Some running agents are not connected to the others. Monitoring continues, but notifications can be"
+                                + " duplicated. Compare /api/v1/fleet on each agent, and check the fleet's ports and certificates."),
+                new Alert(
+                        "fleet-config-mismatch",
+                        "max without (instance, pod) (quorumwatch_fleet_config_mismatches) > 0",
+                        Duration.ofMinutes(15),
+                        labels(Severity.WARNING, ClusterConfig.AGENT),
+                        "Quorumwatch agents have different configurations",
+                        "A rollout is incomplete or a reload failed. /api/v1/fleet lists the agents that differ."),
+                new Alert(
+                        "fleet-agent-cut-off",
+                        "count without (watched) (" + RecordingRule.CUT_OFF.metric() + ")",
+                        Duration.ofMinutes(5),
+                        labels(Severity.WARNING, ClusterConfig.AGENT),
+                        "Quorumwatch agent {{ $labels.instance }} is cut off",
+                        "This agent cannot reach members that another agent can, so its results for their clusters are ignored."
+                                + " Check its network path and credentials."),
+                new Alert(
+                        "fleet-cluster-unwatched",
+                        "max without (instance, pod) (quorumwatch_fleet_replicas)"
+                                + " unless ignoring (instance, pod) quorumwatch_fleet_cluster_ready",
+                        Duration.ofMinutes(2),
+                        labels(Severity.PAGE, null),
+                        "{{ $labels.watched }}: No scraped agent watches the cluster",
+                        "No rule can fire for this cluster. Either it is pinned to agents that are down, or Prometheus does not"
+                                + " scrape its agents. /api/v1/fleet lists the assignments."));
     }
 
     private static SortedMap<String, String> labels(Severity severity, @Nullable String watched) {

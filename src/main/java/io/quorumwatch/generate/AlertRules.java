@@ -14,16 +14,10 @@ public final class AlertRules {
             The agent applies pending periods and maintenance windows, so change those in its configuration and regenerate with --config.
             Labels: severity (info, warning, page, critical) and audience (on-call, tee-operator, security).
             Scrape the agent at least every 15 s, and group by [watched, audience] in Alertmanager.
+            Scrape every agent of a fleet, with target labels that differ only in instance and pod.
 
             If the agent also notifies Alertmanager directly, add the output of "quorumwatch generate inhibitions" to avoid duplicates.
             """;
-
-    /** The agent's restart and a failed scrape say nothing about a cluster, so what was said before counts for a while. */
-    private static final String LAST_WORD = """
-            quorumwatch_condition_firing
-            or
-            last_over_time(quorumwatch_condition_firing[3m])
-              unless on (job, instance, watched, condition) quorumwatch_condition_firing""";
 
     private AlertRules() {}
 
@@ -41,7 +35,9 @@ public final class AlertRules {
         // In one group, because its rules are evaluated one after the other: the alerts see the last word of the same
         // moment.
         List<Map<String, Object>> rules = new ArrayList<>();
-        rules.add(new Fields().and("record", Alert.LAST_WORD).and("expr", LAST_WORD));
+        for (RecordingRule recording : RecordingRule.values()) {
+            rules.add(recording.rule());
+        }
         Alert.all(scope).forEach(alert -> rules.add(alert.rule(runbook)));
         return YamlFile.of(
                 COMMENT,

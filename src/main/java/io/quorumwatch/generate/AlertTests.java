@@ -16,8 +16,8 @@ public final class AlertTests {
             Generate the rules and these tests with the same options.
             """;
 
-    private static final String AGENT = "instance=\"watcher-1:9745\", job=\"quorumwatch\"";
-    private static final String OTHER_AGENT = "instance=\"watcher-2:9745\", job=\"quorumwatch\"";
+    static final String AGENT = "instance=\"watcher-1:9745\", job=\"quorumwatch\"";
+    static final String OTHER_AGENT = "instance=\"watcher-2:9745\", job=\"quorumwatch\"";
 
     private AlertTests() {}
 
@@ -29,7 +29,7 @@ public final class AlertTests {
      * @param quiet when it does not fire
      * @param fires when it does, once
      */
-    private record Course(
+    record Course(
             String name,
             Alert alert,
             SortedMap<String, String> series,
@@ -77,7 +77,7 @@ public final class AlertTests {
         courses.add(outlivesARestart(alerts.get(0)));
         courses.add(isToldOnceByTwoAgents(alerts.get(0)));
         courses.add(isNoAlertWhileItIsDeclaredWork(alerts.get(0)));
-        Alert.unwatched().forEach(alert -> courses.add(unwatched(alert)));
+        Alert.unwatched().forEach(alert -> courses.add(MonitoringScenarios.of(alert)));
         return courses;
     }
 
@@ -148,39 +148,6 @@ public final class AlertTests {
     private static String firing(ConditionAlert condition, String watched, String agent) {
         return "quorumwatch_condition_firing{condition=\"" + condition.alert().key() + "\", " + agent + ", severity=\""
                 + condition.severity().word() + "\", watched=\"" + watched + "\"}";
-    }
-
-    private static Course unwatched(Alert alert) {
-        SortedMap<String, String> series = new TreeMap<>();
-        series.put("quorumwatch_info{" + AGENT + "}", "1 stale");
-        Map<String, String> labels = Map.of();
-        String fires = "3m";
-        switch (alert.key()) {
-            case "agent-absent" -> series.put("up{" + AGENT + "}", "1 0x9");
-            case "agent-down" -> {
-                series.put("up{" + AGENT + "}", "1 0x9");
-                series.put("up{instance=\"another:9100\", job=\"node\"}", "0x9");
-                series.put("quorumwatch_info{" + OTHER_AGENT + "}", "1x9");
-                labels = Map.of("instance", "watcher-1:9745", "job", "quorumwatch");
-            }
-            default -> {
-                String component = "quorumwatch_component_status{component=\"leader\", status=\"affected\", ";
-                series.put(component + AGENT + ", watched=\"acme\"}", "0 1x9");
-                series.put(component + AGENT + ", watched=\"known\"}", "0 1x9");
-                series.put(
-                        "quorumwatch_condition_firing{condition=\"leader-churn\", " + AGENT + ", watched=\"known\"}",
-                        "0 1x9");
-                labels = Map.of("job", "quorumwatch", "watched", "acme");
-                fires = "6m";
-            }
-        }
-        return new Course(
-                alert.key() + " fires when monitoring fails",
-                alert,
-                series,
-                labels,
-                List.of("0m", "2m"),
-                List.of(fires));
     }
 
     private static Map<String, Object> test(List<Course> courses, @Nullable String runbook) {

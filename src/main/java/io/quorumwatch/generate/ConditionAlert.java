@@ -28,8 +28,6 @@ record ConditionAlert(Alert alert, String cluster, Severity severity) {
     static final String LITERAL_BRACES = "{{ \"{{\" }}";
 
     private static final String CLUSTER_LABEL = "{{ $labels.watched }}";
-    private static final String IN_MAINTENANCE =
-            "on (watched, condition) last_over_time(quorumwatch_condition_planned[3m]) == 1";
 
     private record Text(String summary, String description, Audience audience, Severity severity) {}
 
@@ -97,8 +95,7 @@ record ConditionAlert(Alert alert, String cluster, Severity severity) {
         }
         Alert alert = new Alert(
                 key,
-                "max without (instance, pod) (" + Alert.LAST_WORD + "{condition=\"" + key + "\"" + matcher
-                        + "}) == 1 unless " + IN_MAINTENANCE,
+                RecordingRule.ALERTING.metric() + "{condition=\"" + key + "\"" + matcher + "}",
                 Duration.ZERO,
                 labels,
                 CLUSTER_LABEL + ": " + template(text.summary()),

@@ -2,19 +2,16 @@ package io.quorumwatch.generate;
 
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.JsonText;
-import java.util.ArrayList;
+import io.quorumwatch.profile.definition.Profile;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** One dashboard for Grafana: all clusters, each chosen cluster, and the agent itself. */
 public final class Dashboard {
 
     /** The format that Grafana 11 writes; it reads older ones and mends them. */
     private static final int SCHEMA = 39;
-
-    private static final int COLUMNS = 24;
 
     /** Whichever Prometheus is chosen above the panels, so that nothing has to be replaced on import. */
     static final Map<String, Object> DATASOURCE =
@@ -27,7 +24,7 @@ public final class Dashboard {
         return json(Scope.builtIn());
     }
 
-    /** Returns the dashboard without panels for concerns that no cluster in the scope has. */
+    /** Returns the dashboard with a cluster selector and a row of suitable panels for each profile in the scope. */
     public static String json(Scope scope) {
         return JsonText.pretty(new Fields()
                         .and("uid", "quorumwatch")
@@ -39,33 +36,63 @@ public final class Dashboard {
                         .and("graphTooltip", 1)
                         .and("refresh", "10s")
                         .and("time", new Fields().and("from", "now-1h").and("to", "now"))
-                        .and("templating", new Fields().and("list", List.of(datasource(), watched())))
+                        .and("templating", new Fields().and("list", variables(scope)))
                         .and("panels", panels(scope)))
                 + "\n";
     }
 
+    /** Without a configuration, it is unknown which profiles and whether a fleet are in use, so those rows start collapsed. */
     private static List<Map<String, Object>> panels(Scope scope) {
-        return new Layout()
-                .row("All clusters", null, relevant(Panels.CLUSTERS, scope))
-                .row("$watched", "watched", relevant(Panels.CLUSTER, scope))
-                .row("Agent", null, Panels.AGENT)
-                .panels;
+        boolean collapsed = !scope.isConfigured();
+        DashboardLayout layout = new DashboardLayout();
+        layout.addRow(
+                "All clusters",
+                null,
+                false,
+                suited(OverviewPanels.ALL.stream(), scope.profiles()).toList());
+        for (Profile profile : scope.profiles()) {
+            String variable = variable(profile, scope);
+            List<Panel> panels = suited(clusterPanels(), List.of(profile))
+                    .map(panel -> panel.selectedBy(variable))
+                    .toList();
+            layout.addRow(profile.name() + ": $" + variable, variable, collapsed, panels);
+        }
+        if (collapsed || scope.hasFleet()) {
+            layout.addRow("Fleet", null, collapsed, AgentPanels.FLEET);
+        }
+        layout.addRow("Agent", null, false, AgentPanels.AGENT);
+        return layout.json();
     }
 
-    /** The titles of the panels in which to look for what a concern is about. */
-    static List<String> titles(Concern concern) {
-        return Stream.of(Panels.CLUSTERS, Panels.CLUSTER, Panels.AGENT)
-                .flatMap(List::stream)
-                .filter(panel -> panel.concern() == concern)
+    /** Returns the titles of the panels that show a concern for any of the profiles. */
+    static List<String> titles(Concern concern, List<Profile> profiles) {
+        return suited(allPanels().filter(panel -> panel.concern() == concern), profiles)
                 .map(Panel::title)
                 .toList();
     }
 
-    private static List<Panel> relevant(List<Panel> panels, Scope scope) {
-        return panels.stream()
-                .filter(panel -> panel.concern() == null
-                        || scope.ruleSets().stream()
-                                .anyMatch(rules -> rules.plan().concerns().contains(panel.concern())))
+    static Stream<Panel> allPanels() {
+        return Stream.of(OverviewPanels.ALL, clusterPanels().toList(), AgentPanels.FLEET, AgentPanels.AGENT)
+                .flatMap(List::stream);
+    }
+
+    private static Stream<Panel> clusterPanels() {
+        return Stream.of(MemberPanels.STATUS, WorkloadPanels.ALL, MemberPanels.DETAILS)
+                .flatMap(List::stream);
+    }
+
+    private static Stream<Panel> suited(Stream<Panel> panels, List<Profile> profiles) {
+        return panels.filter(panel -> profiles.stream().anyMatch(panel.suits()));
+    }
+
+    /** Profile names can contain characters that variable names cannot, so the variables are numbered. */
+    private static String variable(Profile profile, Scope scope) {
+        int index = scope.profiles().indexOf(profile);
+        return index == 0 ? "watched" : "watched" + (index + 1);
+    }
+
+    private static List<Map<String, Object>> variables(Scope scope) {
+        return Stream.concat(Stream.of(datasource()), scope.profiles().stream().map(profile -> watched(profile, scope)))
                 .toList();
     }
 
@@ -78,11 +105,11 @@ public final class Dashboard {
     }
 
     /** Without "All", which Grafana would begin with: there may be hundreds, each with a row of its own. */
-    private static Map<String, Object> watched() {
-        String query = "label_values(quorumwatch_member_up, watched)";
+    private static Map<String, Object> watched(Profile profile, Scope scope) {
+        String query = "label_values(quorumwatch_cluster_info{profile='" + profile.name() + "'}, watched)";
         return new Fields()
-                .and("name", "watched")
-                .and("label", "Cluster")
+                .and("name", variable(profile, scope))
+                .and("label", profile.name())
                 .and("type", "query")
                 .and("datasource", DATASOURCE)
                 .and("definition", query)
@@ -90,39 +117,5 @@ public final class Dashboard {
                 .and("refresh", 2)
                 .and("sort", 1)
                 .and("multi", true);
-    }
-
-    /** Puts panels side by side while there is room, and rows below one another. */
-    private static final class Layout {
-
-        private final List<Map<String, Object>> panels = new ArrayList<>();
-        private int line;
-
-        /** With {@code repeat}, the row is there once for each chosen value of that variable. */
-        Layout row(String title, @Nullable String repeat, List<Panel> content) {
-            Map<String, Object> row = new Fields()
-                    .and("id", panels.size() + 1)
-                    .and("type", "row")
-                    .and("title", title)
-                    .and("collapsed", false)
-                    .and("gridPos", Panel.place(0, line, COLUMNS, 1))
-                    .and("panels", List.of());
-            if (repeat != null) {
-                row.put("repeat", repeat);
-            }
-            panels.add(row);
-            line++;
-            int column = 0;
-            for (Panel panel : content) {
-                if (column + panel.width() > COLUMNS) {
-                    column = 0;
-                    line += Panel.height();
-                }
-                panels.add(panel.json(panels.size() + 1, column, line));
-                column += panel.width();
-            }
-            line += Panel.height();
-            return this;
-        }
     }
 }

@@ -79,7 +79,7 @@ public final class RunbookPage {
         page.append("\n## Conditions\n\n")
                 .append(links(List.copyOf(conditions.keySet()), ""))
                 .append('\n');
-        conditions.forEach(this::condition);
+        conditions.forEach((key, users) -> condition(key, users, scope));
         page.append("\n## Monitoring failures\n");
         for (Alert alert : Alert.unwatched()) {
             heading(alert.key());
@@ -102,7 +102,7 @@ public final class RunbookPage {
         return page.toString();
     }
 
-    private void condition(String key, List<RuleSet> users) {
+    private void condition(String key, List<RuleSet> users, Scope scope) {
         heading(key);
         appliesTo(users);
         item(
@@ -133,7 +133,7 @@ public final class RunbookPage {
         item(
                 "Dashboard",
                 users,
-                rules -> String.join(", ", Dashboard.titles(rules.spec(key).concern())));
+                rules -> String.join(", ", Dashboard.titles(rules.spec(key).concern(), scope.profilesOf(rules))));
         item("Possible causes", users, rules -> links(causesOf(key, rules), "cause-"));
         steps(key, users);
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What generated files cover: the clusters of a configuration, or every built-in profile with its defaults. */
 public final class Scope {
@@ -26,12 +27,18 @@ public final class Scope {
     private static final int EXAMPLE_SIZE = 3;
 
     private final List<RuleSet> ruleSets;
-    private final boolean configured;
+    private final List<Profile> profiles;
+    private final @Nullable AgentConfig config;
 
-    private Scope(List<RuleSet> ofClusters, boolean configured) {
+    private Scope(List<RuleSet> ofClusters, Profiles known, @Nullable AgentConfig config) {
         RuleSet agent = new RuleSet(List.of(ClusterConfig.AGENT), WatchPlan.ofAgent());
         this.ruleSets = Stream.concat(ofClusters.stream(), Stream.of(agent)).toList();
-        this.configured = configured;
+        Map<String, Profile> byName = new TreeMap<>();
+        ofClusters.stream()
+                .map(rules -> rules.plan().cluster())
+                .forEach(cluster -> byName.computeIfAbsent(cluster.profile(), name -> known.profile(cluster)));
+        this.profiles = List.copyOf(byName.values());
+        this.config = config;
     }
 
     /** Covers one example cluster per built-in profile. */
@@ -42,18 +49,36 @@ public final class Scope {
                         .map(profiles::profile)
                         .map(profile -> new RuleSet(List.of(profile.name()), profile.plan(example(profile))))
                         .toList(),
-                false);
+                profiles,
+                null);
     }
 
     /** Covers the configured clusters. Clusters with the same settings are described once. */
     public static Scope of(AgentConfig config) {
         Map<List<Object>, List<ClusterConfig>> groups = config.clusters().stream()
                 .collect(Collectors.groupingBy(Scope::settings, LinkedHashMap::new, Collectors.toList()));
-        return new Scope(groups.values().stream().map(Scope::ruleSet).toList(), true);
+        return new Scope(groups.values().stream().map(Scope::ruleSet).toList(), Profiles.load(), config);
     }
 
     boolean isConfigured() {
-        return configured;
+        return config != null;
+    }
+
+    boolean hasFleet() {
+        return config != null && config.fleet() != null;
+    }
+
+    /** Returns the profiles in use, ordered by name. */
+    List<Profile> profiles() {
+        return profiles;
+    }
+
+    /** Returns the profile of a rule set, or all profiles for the agent's own rules. */
+    List<Profile> profilesOf(RuleSet rules) {
+        return profiles.stream()
+                .filter(profile -> rules.isAgent()
+                        || profile.name().equals(rules.plan().cluster().profile()))
+                .toList();
     }
 
     List<RuleSet> ruleSets() {

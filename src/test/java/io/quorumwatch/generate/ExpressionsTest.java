@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.face.metrics.MetricNames;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -31,20 +30,23 @@ class ExpressionsTest {
     private static final Set<String> ALWAYS_THERE = Set.of("instance", "job", "le");
 
     static Stream<String> expressions() {
-        return Stream.concat(Alert.all(Scope.builtIn()).stream().map(Alert::expression), shown());
+        return Stream.of(
+                        Arrays.stream(RecordingRule.values()).map(RecordingRule::expression),
+                        Alert.all(Scope.builtIn()).stream().map(Alert::expression),
+                        shown())
+                .flatMap(Function.identity());
     }
 
     private static Stream<String> shown() {
-        return Stream.of(Panels.CLUSTERS, Panels.CLUSTER, Panels.AGENT)
-                .flatMap(List::stream)
-                .flatMap(panel -> panel.queries().keySet().stream());
+        return Dashboard.allPanels().flatMap(panel -> panel.queries().keySet().stream());
     }
 
     @ParameterizedTest
     @MethodSource("expressions")
     void everyMetricAndEveryLabelIsExported(String expression) {
         // The recorded name stands for the one metric that it is made of.
-        String plain = expression.replace(Alert.LAST_WORD, MetricNames.CONDITION_FIRING.fullName());
+        String plain =
+                expression.replaceAll("quorumwatch:condition_firing:\\w+", MetricNames.CONDITION_FIRING.fullName());
         Set<String> labels = new HashSet<>(ALWAYS_THERE);
         Matcher metric = METRIC.matcher(plain);
         while (metric.find()) {
@@ -73,7 +75,7 @@ class ExpressionsTest {
 
     @Test
     void everyMetricIsShownSomewhere() {
-        String all = shown().collect(Collectors.joining("\n"));
+        String all = Dashboard.json();
         assertThat(EXPORTED.keySet())
                 .allSatisfy(name -> assertThat(all).containsPattern("\\b" + name + "(_bucket)?\\b"));
     }

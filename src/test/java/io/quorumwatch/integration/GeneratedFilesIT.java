@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.AlertmanagerServer;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.Test;
 /** What {@code generate} writes, read by the programs that it is written for. */
 class GeneratedFilesIT {
 
+    private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
+
     private final WorkDirectory files = WorkDirectory.create("generated");
 
     @AfterEach
@@ -35,12 +38,12 @@ class GeneratedFilesIT {
     }
 
     private Path generate(String what, String file, String... more) {
-        List<String> arguments = new ArrayList<>(List.of("generate", what, "--to", file));
+        Path path = files.path().resolve(file);
+        List<String> arguments = new ArrayList<>(List.of("generate", what, "--to", path.toString()));
         arguments.addAll(List.of(more));
-        try (ChildProcess agent = AgentProcess.command(files.path(), arguments)) {
-            assertThat(agent.awaitSuccess(Waiting.LIMIT)).isEmpty();
-        }
-        return files.path().resolve(file);
+        assertThat(CliHarness.ofProgram().run(arguments.toArray(String[]::new)))
+                .isEqualTo(new CliHarness.Ended(0, "", ""));
+        return path;
     }
 
     private List<String> succeeds(String program, String... arguments) {
@@ -70,25 +73,31 @@ class GeneratedFilesIT {
     @Test
     void everyProcessWritesTheSameBytes() {
         for (String what : List.of("tests", "dashboards")) {
-            assertThat(generate(what, "one")).hasSameBinaryContentAs(generate(what, "other"));
+            try (ChildProcess other =
+                    AgentProcess.command(files.path(), QUICK_START, List.of("generate", what, "--to", "other"))) {
+                Path own = generate(what, "own");
+                assertThat(other.awaitSuccess(Waiting.LIMIT)).isEmpty();
+                assertThat(files.path().resolve("other")).hasSameBinaryContentAs(own);
+            }
         }
     }
 
     @Test
     void aStoppedMemberIsToldOnceAndPanelsHaveTheirData() throws IOException {
         Path rules = generate("rules", "rules.yaml");
+        Files.writeString(rules, Files.readString(rules).replace("interval: 10s", "interval: 1s"));
         String configuration =
                 AlertmanagerServer.CONFIGURATION + Files.readString(generate("inhibitions", "inhibitions.yaml"));
         Path file = files.write("alertmanager.yml", configuration);
         assertThat(succeeds("amtool", "check-config", file.toString()))
                 .anyMatch(line -> line.contains("3 inhibit rules"));
 
-        JsonNode dashboard = new ObjectMapper()
-                .readTree(generate("dashboards", "dashboard.json").toFile());
         try (EtcdCluster etcd = EtcdCluster.start(3);
                 AlertmanagerServer alertmanager = AlertmanagerServer.start(configuration);
                 AgentProcess agent = AgentProcess.run(
-                        etcd.configuration("kv") + "notify: {alertmanagers: [\"" + alertmanager.address() + "\"]}\n");
+                        etcd.configuration("kv").replace("journal-directory: none", "journal-directory: journal")
+                                + "notify: {alertmanagers: [\"" + alertmanager.address() + "\"]}\n",
+                        QUICK_START);
                 PrometheusServer prometheus = PrometheusServer.start(
                         Map.of("quorumwatch", agent.http().base().resolve("/metrics")),
                         rules,
@@ -103,27 +112,24 @@ class GeneratedFilesIT {
                 assertThat(alerts(alertmanager, "suppressed")).contains("QuorumwatchMemberDown");
             });
 
+            String config = agent.files().path().resolve("quorumwatch.yaml").toString();
+            JsonNode dashboard = new ObjectMapper()
+                    .readTree(generate("dashboards", "etcd.json", "--config", config)
+                            .toFile());
             Eventually.passes(
-                    "only what etcd has not is without data, the journal, which is switched off, and declared work",
+                    "every panel has data, except for TLS and maintenance, which are not in use",
                     Waiting.LIMIT,
                     () -> assertThat(panelsWithoutData(dashboard, prometheus))
                             .containsExactlyInAnyOrder(
-                                    "Age of a chain's newest block",
-                                    "Journal and configuration in the last hour",
-                                    "Messages between chains",
-                                    "Participants of the last round",
-                                    "Rounds per minute",
-                                    "Node components that are not ready",
-                                    "Node component cursors",
-                                    "Chain heads",
-                                    "Message scan lag",
-                                    "Scan backlog",
-                                    "Checked blocks",
-                                    "Messages per second by chain pair",
-                                    "Time until TLS certificates expire",
-                                    "Time between rounds",
-                                    "Time until tickets expire",
-                                    "Silenced by maintenance"));
+                                    "Time until TLS certificates expire", "Silenced by maintenance"));
+            assertThat(prometheus.query("quorumwatch_cluster_info{watched='kv', profile='etcd'}"))
+                    .hasSize(1);
+
+            JsonNode allProfiles = new ObjectMapper()
+                    .readTree(generate("dashboards", "all.json").toFile());
+            assertThat(panelsWithoutData(allProfiles, prometheus))
+                    .as("queries of other profiles and of the fleet are valid")
+                    .contains("Rounds per minute", "Chain heads", "Fleet membership");
         }
     }
 
@@ -138,10 +144,12 @@ class GeneratedFilesIT {
     /** The titles of those with a query that gives nothing. */
     private static Set<String> panelsWithoutData(JsonNode dashboard, PrometheusServer prometheus) {
         Set<String> without = new TreeSet<>();
-        for (JsonNode panel : dashboard.path("panels")) {
+        for (JsonNode panel : dashboard.findParents("targets")) {
             for (JsonNode target : panel.path("targets")) {
-                String expression =
-                        target.path("expr").asText().replace("$watched", "kv").replace("$__rate_interval", "1m");
+                String expression = target.path("expr")
+                        .asText()
+                        .replaceAll("\\$watched\\d*", "kv")
+                        .replace("$__rate_interval", "1m");
                 if (prometheus.query(expression).isEmpty()) {
                     without.add(panel.path("title").asText());
                 }

@@ -1,0 +1,67 @@
+package io.quorumwatch.generate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DashboardTest {
+
+    private final JsonNode dashboard;
+
+    DashboardTest() throws IOException {
+        dashboard = new ObjectMapper().readTree(Dashboard.json());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "etcd, raft_lag fsync database_size, _round attestation chain_ node_component",
+        "zipnet, rounds_finalized round_participants, fsync database chain_",
+        "mosaik, leaders bonds, _round attestation database",
+        "netsy, leaders raft_lag, fsync database _round",
+        "zksync, node_component, bonds raft_lag chain_",
+        "interop, messages_total messages_invalid, member_role leaders bonds node_component"
+    })
+    void eachProfileHasARowForItsOwnClustersAndMetrics(String profile, String shown, String omitted) {
+        JsonNode row = dashboard.findParents("repeat").stream()
+                .filter(each -> each.path("title").asText().startsWith(profile))
+                .findFirst()
+                .orElseThrow();
+        String variable = row.path("repeat").asText();
+
+        assertThat(row.findValuesAsText("expr"))
+                .allMatch(query -> query.contains("'$" + variable + "'"))
+                .asString()
+                .contains(shown.split(" "))
+                .doesNotContain(omitted.split(" "));
+        assertThat(dashboard.at("/templating/list"))
+                .filteredOn(each -> each.path("name").asText().equals(variable))
+                .singleElement()
+                .asString()
+                .contains("profile='" + profile + "'");
+    }
+
+    @Test
+    void chartsHaveTitlesAndDoNotBridgeGaps() {
+        assertThat(dashboard.findParents("targets"))
+                .allMatch(panel -> !panel.path("title").asText().isBlank())
+                .filteredOn(panel -> !panel.path("type").asText().equals("table"))
+                .extracting(panel ->
+                        panel.at("/fieldConfig/defaults/custom/spanNulls").asText())
+                .containsOnly("false");
+    }
+
+    @Test
+    void panelIdsAreUniqueAcrossCollapsedRows() {
+        assertThat(dashboard.findValues("id"))
+                .filteredOn(JsonNode::isInt)
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
+    }
+}

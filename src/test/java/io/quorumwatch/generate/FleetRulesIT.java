@@ -1,0 +1,120 @@
+package io.quorumwatch.generate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.ChildProcess;
+import io.quorumwatch.testing.process.Programs;
+import io.vertx.core.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Evaluates the generated rules and panels with promtool, on synthetic series of two agents. {@link FleetScenario} has the notation. */
+class FleetRulesIT {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void eachFaultAlertsOnceAndOnlyWhileItLasts() throws IOException {
+        List<FleetScenario> scenarios = List.of(
+                fleet("replicas-agree", ".PPP..", "..PPP.", ".PPPP."),
+                fleet("highest-severity-wins", ".WPCC.", ".WWPC.", ".WPCC."),
+                fleet("healthy-move", "...______", "__tt.....", "........."),
+                fleet("move-during-incident", "PP____", "_ttPP.", "PPPPP."),
+                fleet("owner-killed", "P_____", "__t?PP", "PPPPPP"),
+                fleet("new-owner-resolves", "PP___", "_tP..", "PPP.."),
+                fleet("resolved-stays-resolved", "P____", "P._?.", "P...."),
+                fleet("move-during-maintenance", "MM___", "_ttMP", "....P"),
+                fleet("cut-off", ".XXXXXXXX.", "..........", ".........."),
+                fleet("cut-off-then-killed", ".XX__", "...__", "....."),
+                fleet("cut-off-from-fleet-too", ".UUUUUUUP.", "..........", ".........."),
+                fleet("cut-off-from-one-member", ".DDP.", ".....", "....."),
+                fleet("cut-off-while-member-restarts", ".UUUU", "..d..", "....."),
+                fleet("cut-off-and-real-fault", ".XXXX", "..WP.", "..WP."),
+                fleet("cut-off-and-replica-killed", ".UUU", "..__", "..PP"),
+                fleet("unready-replica-is-no-witness", ".UU", "_tt", ".PP"),
+                fleet("real-outage", ".UUP.", ".UUP.", ".PPP."),
+                fleet("real-member-failure", ".DD.", ".dD.", ".PP."),
+                independent("restart-beside-other-agent", "P____", ".....", "PPPP."),
+                independent("restart-after-recovery", "P.__.", "_____", "P...."),
+                independent("no-second-opinion", ".UU", "...", ".PP"));
+
+        verify(
+                scenarios,
+                scenarios.stream().flatMap(each -> each.expectations().stream()).toList());
+    }
+
+    @Test
+    void panelsCountEachClusterOnceAndIgnoreUntrustedAgents() throws IOException {
+        verify(
+                List.of(
+                        fleet("failed", "P", "W", ""),
+                        fleet("cut", "X", ".", ""),
+                        fleet("moving", ".", "t", ""),
+                        fleet("new", "_", "t", "")),
+                List.of(
+                        panel("Clusters with an open incident", Map.of("{}", 1)),
+                        panel(
+                                "Firing conditions",
+                                Map.of("{watched='failed', condition='quorum-lost', severity='page'}", 3)),
+                        panel(
+                                "Health",
+                                Map.of(
+                                        "{watched='failed'}",
+                                        2,
+                                        "{watched='cut'}",
+                                        0,
+                                        "{watched='moving'}",
+                                        0,
+                                        "{watched='new'}",
+                                        2)),
+                        panel("Clusters by number of agents", Map.of("{agents='2'}", 4))));
+    }
+
+    private static FleetScenario fleet(String name, String first, String second, String alerts) {
+        return new FleetScenario(name, true, List.of(first, second), alerts);
+    }
+
+    private static FleetScenario independent(String name, String first, String second, String alerts) {
+        return new FleetScenario(name, false, List.of(first, second), alerts);
+    }
+
+    private static Fields panel(String title, Map<String, Integer> samples) {
+        String query = Dashboard.allPanels()
+                .filter(panel -> panel.title().equals(title))
+                .flatMap(panel -> panel.queries().keySet().stream())
+                .findFirst()
+                .orElseThrow();
+        List<Fields> expected = samples.entrySet().stream()
+                .map(sample -> new Fields().and("labels", sample.getKey()).and("value", sample.getValue()))
+                .toList();
+        return new Fields().and("expr", query).and("eval_time", "0s").and("exp_samples", expected);
+    }
+
+    private void verify(List<FleetScenario> scenarios, List<Fields> expectations) throws IOException {
+        String step = FleetScenario.STEP_SECONDS + "s";
+        Fields test = new Fields()
+                .and("interval", step)
+                .and(
+                        "input_series",
+                        scenarios.stream()
+                                .flatMap(each -> each.series().stream())
+                                .toList())
+                .and("promql_expr_test", expectations);
+        Files.writeString(directory.resolve("rules.yaml"), AlertRules.yaml(null));
+        Files.writeString(
+                directory.resolve("tests.json"),
+                Json.encode(Map.of(
+                        "rule_files", List.of("rules.yaml"), "evaluation_interval", step, "tests", List.of(test))));
+        List<String> command = List.of(Programs.require("promtool").toString(), "test", "rules", "tests.json");
+        try (ChildProcess promtool = ChildProcess.start("promtool", directory, Map.of(), command)) {
+            assertThat(promtool.awaitSuccess(Waiting.LIMIT)).anyMatch(line -> line.contains("SUCCESS"));
+        }
+    }
+}
