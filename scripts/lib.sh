@@ -23,6 +23,10 @@ test_programs='etcd:etcd-server etcdctl:etcd-client prometheus:prometheus promto
 # shellcheck disable=SC2034 # read by others
 npm_programs="anvil:@foundry-rs/anvil-$(uname -s | tr 'A-Z' 'a-z')-$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')@1.7.1"
 
+# The programs that come from conda-forge, each with its package.
+# shellcheck disable=SC2034 # read by others
+conda_programs='helm:kubernetes-helm kubectl:kubernetes-client kube-apiserver:kubernetes-server'
+
 # The Java that runs everything: JAVA_HOME's where it is set, so that Maven and the jar agree.
 java_command() {
   if [ -n "${JAVA_HOME:-}" ]; then

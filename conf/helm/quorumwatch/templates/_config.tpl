@@ -1,0 +1,37 @@
+{{/* The user's configuration, with the settings that must match the pod. */}}
+{{- define "quorumwatch.config" -}}
+{{- $config := .Values.config | default dict | deepCopy -}}
+{{- if kindIs "string" $config -}}
+  {{- $config = fromYaml $config -}}
+  {{- with $config.Error }}{{ fail (printf "config is not a YAML mapping: %s" .) }}{{ end -}}
+{{- end -}}
+{{- if not $config.clusters }}{{ fail "config.clusters is required: list the clusters to monitor" }}{{ end -}}
+{{- if $config.fleet }}{{ fail "config.fleet is set by the chart: use the fleet values instead" }}{{ end -}}
+{{- $agent := omit ($config.agent | default dict) "journal_directory" -}}
+{{- $_ := set $config "agent" (set $agent "journal-directory" "/var/lib/quorumwatch/journal") -}}
+{{- $_ = set $config "http" (set ($config.http | default dict) "listen" "0.0.0.0:9745") -}}
+{{- if .Values.fleet.enabled -}}
+  {{- if $agent.id }}{{ fail "remove config.agent.id: each agent of a fleet is named after its pod" }}{{ end -}}
+  {{- $_ = set $config "fleet" (include "quorumwatch.fleet" . | fromYaml) -}}
+{{- end -}}
+{{- toYaml $config -}}
+{{- end }}
+
+{{- define "quorumwatch.fleet" -}}
+{{- $fleet := .Values.fleet -}}
+{{- if gt (int $fleet.replicas) (int $fleet.agents) }}{{ fail "fleet.replicas must not exceed fleet.agents" }}{{ end -}}
+{{- if eq (empty $fleet.tlsSecret) (not $fleet.insecurePlaintext) -}}
+  {{- fail "a fleet needs exactly one of fleet.tlsSecret and fleet.insecurePlaintext" -}}
+{{- end -}}
+listen: 0.0.0.0:5701
+peers: {{ include "quorumwatch.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+replicas: {{ $fleet.replicas }}
+{{- if $fleet.tlsSecret }}
+tls:
+  ca-file: /etc/quorumwatch/fleet/ca.crt
+  cert-file: /etc/quorumwatch/fleet/tls.crt
+  key-file: /etc/quorumwatch/fleet/tls.key
+{{- else }}
+insecure-plaintext: true
+{{- end }}
+{{- end }}

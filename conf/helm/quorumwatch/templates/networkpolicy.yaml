@@ -1,0 +1,36 @@
+{{- if .Values.networkPolicy.enabled }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "quorumwatch.metadata" . | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels:
+      {{- include "quorumwatch.selector" . | nindent 6 }}
+  policyTypes: [Ingress{{ if .Values.networkPolicy.egress }}, Egress{{ end }}]
+  ingress:
+    {{- with .Values.networkPolicy.httpFrom }}
+    - ports: [{port: 9745}]
+      from:
+        {{- toYaml . | nindent 8 }}
+    {{- end }}
+    {{- if .Values.fleet.enabled }}
+    - ports: [{port: 5701}, {port: 5801}]
+      from:
+        - podSelector:
+            matchLabels:
+              {{- include "quorumwatch.selector" . | nindent 14 }}
+    {{- end }}
+  {{- if .Values.networkPolicy.egress }}
+  egress:
+    - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+    {{- if .Values.fleet.enabled }}
+    - ports: [{port: 5701}, {port: 5801}]
+      to:
+        - podSelector:
+            matchLabels:
+              {{- include "quorumwatch.selector" . | nindent 14 }}
+    {{- end }}
+    {{- toYaml .Values.networkPolicy.egress | nindent 4 }}
+  {{- end }}
+{{- end }}

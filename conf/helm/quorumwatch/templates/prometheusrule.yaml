@@ -1,0 +1,13 @@
+{{- if .Values.prometheusRule.enabled }}
+{{- $rules := .Values.prometheusRule.rules | default (.Files.Get "files/rules.yaml") | fromYaml }}
+{{- if not $rules.groups }}{{ fail "prometheusRule.rules must be the output of quorumwatch generate rules" }}{{ end }}
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  {{- include "quorumwatch.metadata" . | nindent 2 }}
+    {{- with .Values.prometheusRule.labels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  {{- toYaml $rules | nindent 2 }}
+{{- end }}

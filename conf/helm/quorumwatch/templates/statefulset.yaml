@@ -1,0 +1,130 @@
+{{- $config := include "quorumwatch.config" . | fromYaml }}
+{{- $fleet := .Values.fleet.enabled }}
+{{- $needsRestart := .Values.reloadOnChange | ternary (list $config.agent.id $config.http $config.fleet) (list $config .Values.files) }}
+{{- $repository := required "image.repository is required: build conf/Containerfile and push it" .Values.image.repository -}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  {{- include "quorumwatch.metadata" . | nindent 2 }}
+spec:
+  serviceName: {{ include "quorumwatch.name" . }}-headless
+  replicas: {{ $fleet | ternary .Values.fleet.agents 1 }}
+  podManagementPolicy: Parallel
+  {{- if $fleet }}
+  # Lets a restarted agent take its clusters back before the next one stops.
+  minReadySeconds: 30
+  {{- end }}
+  selector:
+    matchLabels:
+      {{- include "quorumwatch.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "quorumwatch.labels" . | nindent 8 }}
+        {{- with .Values.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      annotations:
+        checksum/config: {{ toJson $needsRestart | sha256sum | quote }}
+        {{- with .Values.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 40
+      securityContext:
+        {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      {{- range $key := list "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" }}
+      {{- with get $.Values $key }}
+      {{- dict $key . | toYaml | nindent 6 }}
+      {{- end }}
+      {{- end }}
+      {{- if and $fleet (not .Values.affinity) }}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    {{- include "quorumwatch.selector" . | nindent 20 }}
+      {{- end }}
+      containers:
+        - name: quorumwatch
+          image: "{{ $repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          args:
+            - run
+            - --config=/etc/quorumwatch/config/quorumwatch.yaml
+            {{- if .Values.reloadOnChange }}
+            - --reload-on-change
+            {{- end }}
+          {{- range $key := list "env" "envFrom" "resources" "securityContext" }}
+          {{- with get $.Values $key }}
+          {{- dict $key . | toYaml | nindent 10 }}
+          {{- end }}
+          {{- end }}
+          terminationMessagePolicy: FallbackToLogsOnError
+          ports:
+            - {name: http, containerPort: 9745}
+            {{- if $fleet }}
+            - {name: membership, containerPort: 5701}
+            - {name: event-bus, containerPort: 5801}
+            {{- end }}
+          # Never probe /health: it fails when a watched cluster does, which is when the agent is needed.
+          startupProbe:
+            {{- include "quorumwatch.probe" (dict "http" $config.http "path" "/livez") | nindent 12 }}
+            periodSeconds: 5
+            failureThreshold: 60
+          livenessProbe:
+            {{- include "quorumwatch.probe" (dict "http" $config.http "path" "/livez") | nindent 12 }}
+            failureThreshold: 6
+          readinessProbe:
+            {{- include "quorumwatch.probe" (dict "http" $config.http "path" "/readyz") | nindent 12 }}
+          volumeMounts:
+            - {name: config, mountPath: /etc/quorumwatch/config, readOnly: true}
+            - {name: journal, mountPath: /var/lib/quorumwatch}
+            - {name: tmp, mountPath: /tmp}
+            {{- range $index, $name := .Values.secrets }}
+            - {name: secret-{{ $index }}, mountPath: /etc/quorumwatch/secrets/{{ $name }}, readOnly: true}
+            {{- end }}
+            {{- if and $fleet .Values.fleet.tlsSecret }}
+            - {name: fleet-tls, mountPath: /etc/quorumwatch/fleet, readOnly: true}
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+      volumes:
+        - name: config
+          configMap: {name: {{ include "quorumwatch.name" . | quote }}}
+        - name: tmp
+          emptyDir: {}
+        {{- if not .Values.persistence.enabled }}
+        - name: journal
+          emptyDir: {}
+        {{- end }}
+        {{- range $index, $name := .Values.secrets }}
+        - name: secret-{{ $index }}
+          secret: {secretName: {{ quote $name }}}
+        {{- end }}
+        {{- if and $fleet .Values.fleet.tlsSecret }}
+        - name: fleet-tls
+          secret: {secretName: {{ quote .Values.fleet.tlsSecret }}}
+        {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+  {{- if .Values.persistence.enabled }}
+  volumeClaimTemplates:
+    - metadata:
+        name: journal
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests: {storage: {{ quote .Values.persistence.size }}}
+  {{- end }}

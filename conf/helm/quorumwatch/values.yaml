@@ -1,0 +1,96 @@
+image:
+  # Required. Build conf/Containerfile and push it to your registry.
+  repository: ""
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# Required. The agent's configuration, as a mapping or with --set-file config=quorumwatch.yaml.
+# The chart sets http.listen, agent.journal-directory and fleet. It is stored in a ConfigMap, so keep secrets out of it.
+config:
+
+# More files beside the configuration, such as profiles or file_sd targets, by file name.
+files: {}
+
+# Names of existing Secrets. Each is mounted at /etc/quorumwatch/secrets/NAME.
+secrets: []
+
+# Environment variables, for ${VAR} in the configuration or QUORUMWATCH_JAVA_OPTIONS.
+env: []
+envFrom: []
+
+# Apply changes to the configuration and its files without a restart. With false, a changed configuration replaces the pods.
+reloadOnChange: true
+
+fleet:
+  enabled: false
+  # Number of pods.
+  agents: 3
+  # Agents that watch each cluster.
+  replicas: 2
+  # An existing Secret with ca.crt, tls.crt and tls.key for mutual TLS. Required unless insecurePlaintext is true.
+  tlsSecret: ""
+  insecurePlaintext: false
+clusterDomain: cluster.local
+
+# One journal volume per pod. With false, incidents and checkpoints are lost with the pod. Cannot be changed by an upgrade.
+persistence:
+  enabled: true
+  size: 1Gi
+  # Default: the cluster's default class.
+  storageClass: ""
+
+service:
+  type: ClusterIP
+  port: 9745
+  annotations: {}
+
+networkPolicy:
+  enabled: true
+  # Peers that may use the HTTP port; an empty list allows none. Add Prometheus if it runs in another namespace.
+  httpFrom:
+    - podSelector: {}
+  # Egress rules for members and receivers; DNS and fleet traffic are added. An empty list leaves egress unrestricted.
+  egress: []
+
+serviceMonitor:
+  enabled: false
+  labels: {}
+  # Fields of the endpoint, such as scheme, tlsConfig and basicAuth.
+  endpoint:
+    interval: 10s
+
+prometheusRule:
+  enabled: false
+  labels: {}
+  # Output of "quorumwatch generate rules --config FILE", with --set-file. Default: the rules for the built-in profiles.
+  rules: ""
+
+# The heap grows to 60% of the memory limit. There is no CPU limit, because throttling delays scrapes.
+resources:
+  requests: {cpu: 100m, memory: 384Mi}
+  limits: {memory: 1Gi}
+
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 65534
+  runAsGroup: 65534
+  fsGroup: 65534
+  seccompProfile: {type: RuntimeDefault}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+
+fullnameOverride: ""
+podLabels: {}
+podAnnotations: {}
+priorityClassName: ""
+nodeSelector: {}
+tolerations: []
+# Default for a fleet: prefer different nodes.
+affinity: {}
+topologySpreadConstraints: []
+extraVolumes: []
+extraVolumeMounts: []

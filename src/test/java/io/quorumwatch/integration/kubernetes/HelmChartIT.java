@@ -1,0 +1,164 @@
+package io.quorumwatch.integration.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.Agents;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.FleetConfig;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.generate.AlertRules;
+import io.quorumwatch.testing.process.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Renders the chart with helm, and loads the resulting configurations with the agent. */
+class HelmChartIT {
+
+    private final KubeTools tools;
+
+    HelmChartIT() throws IOException {
+        tools = new KubeTools();
+    }
+
+    @AfterEach
+    void removeFiles() {
+        tools.close();
+    }
+
+    @Test
+    void passesStrictLint() {
+        assertThat(tools.run("helm", "lint", "--strict", KubeTools.CHART, KubeTools.values("fleet")))
+                .contains("0 chart(s) failed");
+    }
+
+    @Test
+    void aSingleAgentHasAJournalVolumeAndProbesOnlyItself() throws Exception {
+        String manifests = tools.template("single");
+        AgentConfig config = load(manifests);
+        JsonNode container = container(manifests);
+
+        assertThat(config.fleet()).isNull();
+        assertThat(config.http().port())
+                .isEqualTo(container.at("/ports/0/containerPort").asInt());
+        assertThat(config.agent().journalDirectory())
+                .hasParentRaw(Path.of(named(container.path("volumeMounts"), "journal")
+                        .path("mountPath")
+                        .asText()));
+        assertThat(container.findValuesAsText("path")).containsExactly("/livez", "/livez", "/readyz");
+    }
+
+    @Test
+    void aFleetFindsItsPeersSecretsAndRules() throws Exception {
+        String manifests = tools.template("fleet");
+        FleetConfig fleet = Objects.requireNonNull(load(manifests).fleet());
+        JsonNode agents = KubeTools.find(manifests, "StatefulSet").path("spec");
+        JsonNode ingress = KubeTools.find(manifests, "NetworkPolicy").at("/spec/ingress/1");
+
+        assertThat(fleet.tls()).isNotNull();
+        assertThat(fleet.peers().get(0).host())
+                .isEqualTo(agents.path("serviceName").asText() + ".restricted.svc.cluster.local");
+        assertThat(ingress.findValues("port"))
+                .map(JsonNode::asInt)
+                .containsExactly(
+                        fleet.membership().listen().port(),
+                        fleet.eventBus().listen().port());
+        assertThat(ingress.findValues("podSelector")).containsExactly(agents.path("selector"));
+        assertThat(container(manifests).findValues("tcpSocket"))
+                .as("probes with a web configuration")
+                .hasSize(3);
+        assertThat(KubeTools.find(manifests, "PrometheusRule").path("spec"))
+                .isEqualTo(KubeTools.parse(Files.readString(ShippedFilesTest.RULES))
+                        .get(0));
+    }
+
+    @Test
+    void acceptsExistingConfigurationAndRuleFiles() throws Exception {
+        String rules = AlertRules.yaml("https://wiki.example/runbook");
+        String manifests = tools.template(
+                "single",
+                "--set-file=config=conf/quorumwatch.yaml",
+                "--set-file=prometheusRule.rules=" + tools.files().write("rules.yaml", rules),
+                "--set=prometheusRule.enabled=true,fleet.enabled=true,fleet.insecurePlaintext=true");
+
+        assertThat(load(manifests).clusters())
+                .isEqualTo(Agents.loadConfig(Path.of("conf/quorumwatch.yaml")).clusters());
+        assertThat(KubeTools.find(manifests, "PrometheusRule").path("spec"))
+                .isEqualTo(KubeTools.parse(rules).get(0));
+    }
+
+    @Test
+    void replacesPodsOnlyWhenAReloadCannotApplyTheChange() {
+        JsonNode before = podTemplate("reloadOnChange=true");
+
+        assertThat(podTemplate("config.clusters[0].name=other,fleet.agents=5")).isEqualTo(before);
+        assertThat(podTemplate("fleet.replicas=3")).isNotEqualTo(before);
+        assertThat(podTemplate("reloadOnChange=false,config.clusters[0].name=other"))
+                .isNotEqualTo(podTemplate("reloadOnChange=false"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fleet.agnets=3, agnets",
+        "fleet.replicas=4, must not exceed fleet.agents",
+        "fleet.tlsSecret=, exactly one of",
+        "config.agent.id=a, named after its pod",
+        "config.clusters=, config.clusters is required",
+        "config=quorumwatch.yaml, not a YAML mapping",
+        "image.repository=, image.repository is required"
+    })
+    void rejectsInvalidValues(String value, String message) {
+        assertThat(Programs.require("helm")).isExecutable(); // Skips here, where the abort is not caught.
+        assertThatThrownBy(() -> tools.template("fleet", "--set=" + value)).hasMessageContaining(message);
+    }
+
+    private JsonNode podTemplate(String values) {
+        return KubeTools.find(tools.template("fleet", "--set=" + values), "StatefulSet")
+                .at("/spec/template");
+    }
+
+    /** Recreates the container's mounts in a directory, and loads the file that its arguments name. */
+    private AgentConfig load(String manifests) throws IOException, InvalidConfigException {
+        String root = tools.files().path().toString();
+        JsonNode volumes = KubeTools.find(manifests, "StatefulSet").at("/spec/template/spec/volumes");
+        JsonNode container = container(manifests);
+        for (JsonNode volume : volumes) {
+            JsonNode mount =
+                    named(container.path("volumeMounts"), volume.path("name").asText());
+            Path directory = Files.createDirectories(
+                    Path.of(root, mount.path("mountPath").asText()));
+            if (volume.has("configMap")) {
+                for (Map.Entry<String, JsonNode> file :
+                        KubeTools.find(manifests, "ConfigMap").path("data").properties()) {
+                    Files.writeString(
+                            directory.resolve(file.getKey()),
+                            file.getValue().asText().replace("/etc/", root + "/etc/"));
+                }
+            } else if (volume.has("secret")) {
+                ShippedFilesTest.copyCertificates(directory, "tls");
+                Files.writeString(
+                        directory.resolve("web.yaml"), "tls_server_config: {cert_file: tls.crt, key_file: tls.key}");
+            }
+        }
+        return Agents.loadConfig(Path.of(container.at("/args/1").asText().replace("--config=", root)));
+    }
+
+    private static JsonNode container(String manifests) {
+        return KubeTools.find(manifests, "StatefulSet").at("/spec/template/spec/containers/0");
+    }
+
+    private static JsonNode named(JsonNode list, String name) {
+        return list.findParents("name").stream()
+                .filter(each -> each.path("name").asText().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,58 @@
+package io.quorumwatch.integration.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.Agents;
+import io.quorumwatch.assembly.Version;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.generate.AlertRules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keeps the Kubernetes files in {@code conf} consistent with the agent. Needs no external program. */
+class ShippedFilesTest {
+
+    static final Path RULES = Path.of(KubeTools.CHART, "files/rules.yaml");
+
+    @Test
+    void theChartContainsTheGeneratedRules() throws IOException {
+        String rules = AlertRules.yaml(null);
+        if (System.getenv("UPDATE_DOCS") != null) {
+            Files.writeString(RULES, rules);
+        }
+        assertThat(RULES)
+                .as("regenerate with: UPDATE_DOCS=1 ./mvnw test -Dtest=ShippedFilesTest")
+                .hasContent(rules);
+    }
+
+    @Test
+    void theChartDeploysThisVersion() throws IOException {
+        JsonNode chart = KubeTools.parse(Files.readString(Path.of(KubeTools.CHART, "Chart.yaml")))
+                .get(0);
+        assertThat(chart.path("appVersion").asText()).isEqualTo(Version.TEXT);
+    }
+
+    @Test
+    void theSidecarListensWhereItIsProbed(@TempDir Path directory) throws Exception {
+        copyCertificates(directory, "healthcheck-client");
+        AgentConfig config = Agents.loadConfig(
+                Files.copy(Path.of("conf/kubeadm/quorumwatch.yaml"), directory.resolve("config.yaml")));
+        JsonNode probe = KubeTools.parse(Files.readString(Path.of("conf/kubeadm/patches/etcd+json.yaml")))
+                .get(0)
+                .findPath("httpGet");
+
+        assertThat(config.http().host()).isEqualTo(probe.path("host").asText());
+        assertThat(config.http().port()).isEqualTo(probe.path("port").asInt());
+    }
+
+    static void copyCertificates(Path directory, String name) throws IOException {
+        Path source = Path.of("src/test/resources/tls");
+        Files.copy(source.resolve("agent.pem"), directory.resolve("ca.crt"));
+        Files.copy(source.resolve("agent.pem"), directory.resolve(name + ".crt"));
+        Files.copy(source.resolve("agent.key"), directory.resolve(name + ".key"));
+    }
+}
