@@ -114,6 +114,11 @@ identity:
   - {metric: etcd_server_id, label: server_id}
   - {metric: etcd_network_active_peers, label: Local}
 
+charts:
+  commits: {title: Proposals committed per second, rate: commit-index}
+  fsync: {title: "WAL fsync latency, p99", signal: fsync-p99, unit: seconds}
+  database: {title: Database size, signal: database-bytes, unit: bytes}
+
 restart-advice:
   ignore: [database-growing, database-fragmented, file-descriptors-low]
   refuse:

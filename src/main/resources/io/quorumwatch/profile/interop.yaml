@@ -15,6 +15,11 @@ parameters:
   # Unchecked ranges reported up to this Unix time stop alerting.
   acknowledged-until: {type: number}
 deriver: {name: interop}
+charts:
+  messages-open: {title: Unsettled messages, signal: messages-open}
+  messages-invalid: {title: Invalid messages, signal: messages-invalid}
+  scan-delay: {title: Message scan delay, signal: messages-unread, unit: seconds}
+  head-age: {title: Age of the latest block, signal: head-age, unit: seconds}
 group-signals:
   in-group: [&rpc {metrics: [rpc_answer], how: derived}]
   unready: [*rpc]

@@ -9,6 +9,10 @@ terminology: {cluster: committee, link: bond, index: committed index}
 roles: {all: [committee, observer], default: committee, voters: [committee], in-group: [committee]}
 poll-every: 1s
 
+charts:
+  commits: {title: Entries committed per second, rate: commit-index}
+  bonds: {title: Bonds, signal: bonds}
+
 parameters:
   # How the cluster is called in the label `instance`; when absent its configured name, or the only one that its members tell of.
   instance: {type: text}

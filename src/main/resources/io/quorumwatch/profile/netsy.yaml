@@ -9,6 +9,12 @@ terminology: {member: node, leader: Primary, follower: Replica, link: replicatio
 roles: {all: [node], default: node, voters: [node], in-group: [node]}
 poll-every: 1s
 
+charts:
+  lag: {title: Revisions behind the Primary, computed: lag}
+  commits: {title: Revisions committed per second, rate: commit-index}
+  storage-delay: {title: Object storage delay, signal: storage-delay, unit: seconds}
+  replicas: {title: Healthy Replicas, signal: healthy-replicas}
+
 parameters:
   # How long the Elector waits for the previous Primary before it elects another.
   election-timeout: {type: duration, default: 5s}

@@ -1,6 +1,9 @@
 # Conditions for a system with one elected leader, a replicated log and a majority quorum.
 extends: base
 
+charts:
+  lag: {title: Entries behind the leader, computed: lag}
+
 conditions:
   leader-absent: on
   leader-multiple: on

@@ -17,6 +17,11 @@ parameters:
 deriver: {name: mosaik, min-groups-per-instance: 4}
 verbose-logs: "Start {member} with RUST_LOG=info,zipnet_node=debug,mosaik=debug."
 
+charts:
+  round-age: {title: Time since the last finalized round, computed: round-age, unit: seconds}
+  round-interval: {title: Round duration, computed: round-interval, unit: seconds}
+  participants: {title: Participants per round, computed: round-participants}
+
 group-signals:
   # The documents spell it both ways. The Broadcasts collection has one entry for each round, but counts from the committee's
   # beginning and not from the process's, and says not whose it is when a process may have several.

@@ -8,6 +8,9 @@ terminology: {cluster: chain, member: node, leader: main node, follower: externa
 roles: {all: [external, main], default: external, voters: [main], in-group: [external, main]}
 deriver: {name: zksync}
 java-rules: [io.quorumwatch.profile.zksync.AvailabilityRules]
+charts:
+  sync-gap: {title: Blocks behind the head, signal: sync-gap}
+  blocks: {title: Blocks per second, rate: commit-index}
 group-signals:
   in-group: [&status {metrics: [health_status], how: derived}]
   leads: [*status]

@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Chart;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
@@ -56,6 +57,7 @@ public final class ProfileFile {
         ProfileNode deriver = layers.last("deriver");
         Catalogue catalogue = new CatalogueParser(layers, roles.all(), roles.inGroup()).parse();
         Diagnoses.validate(catalogue);
+        List<Chart> unusedCharts = Chart.of(catalogue);
         RestartPolicy unusedPolicy = RestartPolicy.of(catalogue);
         return new Profile(
                 layers.top().name(),

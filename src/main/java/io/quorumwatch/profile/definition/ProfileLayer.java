@@ -16,7 +16,7 @@ public record ProfileLayer(
         String name, ProfileNode root, @Nullable ProfileNode included) {
 
     private static final List<String> RUNBOOK_KEYS =
-            List.of("causes", "remedies", "diagnoses", "symptoms", "restart-advice");
+            List.of("causes", "remedies", "diagnoses", "symptoms", "restart-advice", "charts");
 
     public ProfileLayer {
         root.allowOnly(
@@ -37,6 +37,7 @@ public record ProfileLayer(
                 "verbose-logs",
                 "capabilities",
                 "terminology",
+                "charts",
                 "conditions",
                 "limits",
                 "rules",
