@@ -1,15 +1,11 @@
 package io.quorumwatch.face.web;
 
-import io.quorumwatch.catalogue.Condition;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.json.Json;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,18 +16,32 @@ final class PageRoutes implements Routes {
 
     /** What stands beside {@code index.html}. */
     static final Set<String> OWN = Set.of(
-            "style.css",
+            "api.js",
+            "cause.js",
+            "charts.js",
+            "cluster.js",
+            "conditions.js",
+            "demo.js",
+            "fleet.js",
+            "format.js",
+            "graphics.css",
+            "incident-list.js",
+            "incident.js",
+            "layout.js",
             "main.js",
-            "agent.js",
-            "words.js",
-            "incidents.js",
-            "clusters.js",
-            "committee.js",
-            "rounds.js",
-            "faults.js");
+            "maintenance.js",
+            "members.js",
+            "overview.js",
+            "routes.js",
+            "strip.js",
+            "style.css",
+            "topology-layout.js",
+            "topology.js",
+            "views.css",
+            "widgets.js");
 
-    /** What each condition means, in words; written from the catalogue. */
-    static final String CONDITIONS = "conditions.js";
+    /** Tells the UI which optional routes exist, so that it does not have to probe for them. */
+    private static final String FEATURES = "features.json";
 
     private static final String LIBRARIES = "/META-INF/resources/webjars/";
 
@@ -53,13 +63,14 @@ final class PageRoutes implements Routes {
             request.response().headers().set(CONTENT_SECURITY_POLICY, ONLY_FROM_HERE);
             send(request, "page/index.html", "text/html");
         });
-        Routes.read(router, "/page/:file", PageRoutes::file);
+        Routes.read(router, "/page/:file", request -> file(request, router));
     }
 
-    private static void file(RoutingContext request) {
+    private static void file(RoutingContext request, Router router) {
         String name = request.pathParam("file");
-        if (CONDITIONS.equals(name)) {
-            Answer.of(200, "text/javascript; charset=utf-8", conditions()).to(request.request());
+        if (FEATURES.equals(name)) {
+            boolean demo = router.getRoutes().stream().anyMatch(route -> "/api/v1/demo/faults".equals(route.getPath()));
+            Answer.json(200, Map.of("demo", demo), false).to(request.request());
             return;
         }
         String place = placeOf(name);
@@ -68,14 +79,6 @@ final class PageRoutes implements Routes {
         } else {
             send(request, place, name.endsWith(".css") ? "text/css" : "text/javascript");
         }
-    }
-
-    private static Buffer conditions() {
-        Map<String, Object> summaries = new TreeMap<>();
-        for (Condition condition : Condition.values()) {
-            summaries.put(condition.key(), condition.summary());
-        }
-        return Buffer.buffer("export const conditions = " + Json.encode(summaries) + ";\n");
     }
 
     private static @Nullable String placeOf(String name) {

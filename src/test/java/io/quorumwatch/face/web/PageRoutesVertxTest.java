@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 class PageRoutesVertxTest {
 
     private static final Pattern REFERENCE = Pattern.compile("(?:src|href)=\"(page/[^\"]+)\"");
-    private static final Pattern IMPORT = Pattern.compile("import (?:\\{ ([^}]+) \\}|\\w+) from '\\./([^']+)'");
-    private static final Pattern EXPORT = Pattern.compile("export (?:async )?(?:const|function|class) (\\w+)");
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:\\{ ([^}]+) \\}|\\w+) from '\\./([^']+)'");
 
     private Site site;
 
@@ -54,7 +53,6 @@ class PageRoutesVertxTest {
         Set<String> served = new TreeSet<>();
         PageRoutes.OWN.forEach(name -> served.add("page/" + name));
         PageRoutes.OF_OTHERS.keySet().forEach(name -> served.add("page/" + name));
-        served.add("page/" + PageRoutes.CONDITIONS);
         assertThat(referred).isEqualTo(served);
         for (String file : served) {
             HttpResponse<String> answer = site.get("/" + file);
@@ -62,21 +60,6 @@ class PageRoutesVertxTest {
             assertThat(answer.headers().firstValue("content-type"))
                     .hasValue((file.endsWith(".css") ? "text/css" : "text/javascript") + "; charset=utf-8");
         }
-    }
-
-    @Test
-    void itsScriptsImportWhatOthersExport() throws Exception {
-        Map<String, String> scripts = scripts();
-        scripts.forEach((name, script) -> find(IMPORT, script).forEach(found -> {
-            String from = scripts.get(found.group(2));
-            if (from != null) {
-                List<String> exported =
-                        find(EXPORT, from).stream().map(each -> each.group(1)).toList();
-                assertThat(exported)
-                        .as("%s imports from %s", name, found.group(2))
-                        .contains(found.group(1).split(", "));
-            }
-        }));
     }
 
     @Test

@@ -1,105 +1,95 @@
-// The page: asks the agent each second and draws what it says, the worst at the top.
+// @ts-check
+// Polls the agent for the current page and renders it. After a failure the last data stays visible, marked as stale.
 
-import { html, nothing, render } from './lit-html.js';
-import { Agent } from './agent.js';
-import { clusterList, worstFirst } from './clusters.js';
-import { committee } from './committee.js';
-import { faults } from './faults.js';
-import { openIncidents, pastIncidents } from './incidents.js';
-import { drawRounds, rounds } from './rounds.js';
-import { moment, names, since, span, statusBadge, together, tone } from './words.js';
+/** @import { Common, Page } from './types.js' */
+import { render } from './lit-html.js';
+import { cached, messageOf, request } from './api.js';
+import { clusterPage } from './cluster.js';
+import { fleetPage } from './fleet.js';
+import { incidentPage } from './incident.js';
+import { incidentListPage } from './incident-list.js';
+import { layout, updateTab } from './layout.js';
+import { maintenancePage } from './maintenance.js';
+import { overviewPage } from './overview.js';
+import { currentRoute } from './routes.js';
+import { messagePage } from './widgets.js';
 
-/** The cluster in the address bar, or that of the first incident on the page, or the worst. */
-function choose(clusters, incidents) {
-  const asked = clusters.find((cluster) => `#${encodeURIComponent(cluster.name)}` === location.hash);
-  const first = incidents.find((incident) => incident.state !== 'resolved');
-  return (asked ?? clusters.find((cluster) => cluster.name === first?.watched) ?? worstFirst(clusters)[0])?.name;
+const STALE_AFTER_MS = 15_000;
+const MANY_CLUSTERS = 50;
+
+/** @type {import('./layout.js').State} */
+const state = { common: null, page: null, failure: null, receivedAt: 0 };
+let latestPoll = 0;
+let timer = 0;
+
+/** @returns {Promise<Common>} */
+async function loadCommon() {
+  const [overview, agent, maintenance, fleet, features] = await Promise.all([
+    request('api/v1/clusters'),
+    request('health/agent'),
+    request('api/v1/maintenance'),
+    request('api/v1/fleet'),
+    cached('page/features.json', 60_000),
+  ]);
+  return { overview, agent, maintenance, fleet, faults: features.demo ? (await request('api/v1/demo/faults')).faults : null };
 }
 
-const agent = new Agent(choose, draw);
+/** @param {Common} common @returns {Page | Promise<Page>} */
+function loadPage(common) {
+  const { section, id } = currentRoute();
+  const { clusters } = common.overview;
+  switch (section) {
+    case 'clusters':
+      return id || clusters.length === 1 ? clusterPage(clusters, id || clusters[0].name) : overviewPage(clusters);
+    case 'incidents':
+      return id ? incidentPage(clusters, id) : incidentListPage();
+    case 'maintenance':
+      return maintenancePage(common.maintenance.windows);
+    case 'fleet':
+      return fleetPage(common.fleet);
+    default:
+      return messagePage('Page not found', 'Check the address.');
+  }
+}
+
+async function load() {
+  const receivedAt = Date.now();
+  const common = await loadCommon();
+  return { common, page: await loadPage(common), failure: null, receivedAt };
+}
+
+async function poll() {
+  clearTimeout(timer);
+  const thisPoll = ++latestPoll;
+  const update = await load().catch((failure) => ({ failure: messageOf(failure) }));
+  if (thisPoll === latestPoll) {
+    Object.assign(state, update);
+    timer = setTimeout(poll, document.hidden || (state.common?.overview.clusters.length ?? 0) > MANY_CLUSTERS ? 5_000 : 2_000);
+    draw();
+  }
+}
 
 function draw() {
-  const { picture, failure } = agent;
-  if (!picture) {
-    render(html`<main><p class="lost">Cannot reach the agent: ${failure}</p></main>`, document.body);
-    return;
+  render(layout(state), document.body);
+  updateTab(state);
+}
+
+/** Data also ages without a failed request, for example while a laptop sleeps. */
+function checkAge() {
+  if (!document.hidden && state.common && Date.now() - state.receivedAt > STALE_AFTER_MS) {
+    state.failure ??= 'waiting for a response';
+    draw();
   }
-  const now = agent.now();
-  const { overview, itself, incidents, blindSpots, cluster } = picture;
-  // What was ready when the agent fell silent need not be so any more.
-  const status = failure ? 'unreachable' : overview.status;
-  render(
-    html`
-      ${header(status, itself, incidents, now)}
-      ${failure
-        ? html`<p class="lost" role="alert">
-            <b>No response from the agent for ${span(now - Date.parse(overview.generated_at))}</b> (${failure}).
-            The data below is stale.
-          </p>`
-        : nothing}
-      <main class=${failure ? 'old' : ''}>
-        ${openIncidents(incidents, now)} ${clusterList(overview.clusters, cluster?.name, draw)}
-        ${cluster ? committee(cluster, now, draw) : html`<p class="card">No clusters are configured.</p>`}
-        ${cluster ? rounds(cluster, picture.rounds, now) : nothing} ${faults(picture.faults, () => agent.look())}
-        ${pastIncidents(incidents, now)} ${blind(blindSpots)}
-      </main>
-      <footer>
-        Quorumwatch ${itself.details.version} · <a href="health?pretty">health</a> · <a href="metrics">metrics</a> ·
-        <a href="openapi.yaml">API</a>
-      </footer>
-    `,
-    document.body,
-  );
-  drawRounds(picture.rounds, now);
-  announce(status);
 }
 
-/** What the agent says of itself, unless it is about the members: an incident says that better. */
-const troubles = ({ components }, incidents) =>
-  Object.values(components).filter(
-    ({ status, reason }) =>
-      status !== 'ready' && !(reason === 'most-looks-fail' && incidents.some(({ state }) => state !== 'resolved')),
-  );
-
-const trouble = ({ reason, details: { error, lost } = {}, since: begun }, now) =>
-  html`<p class="itself">Agent: <b>${reason}</b> ${error ?? lost?.join(', ')} ${since(begun, now)}</p>`;
-
-const header = (status, itself, incidents, now) =>
-  html`<header>
-    <h1>Quorumwatch <span role="status">${statusBadge(status)}</span></h1>
-    <span>${itself.details.agent}</span>
-    ${moment(new Date(now).toISOString(), now)} UTC
-    ${troubles(itself, incidents).map((component) => trouble(component, now))}
-  </header>`;
-
-const blind = (spots) =>
-  spots.length
-    ? html`<details class="card">
-        <summary>Blind spots</summary>
-        <div class="wide"><table>
-          <tbody>${together(spots, ({ watched, conditions, reason, remedy }) => [watched, conditions, reason, remedy]).map(
-            (same) => html`<tr>
-              <td><b>${same[0].conditions.join(', ')}</b></td>
-              <td>${same[0].watched}<br><small>${names(same.map((spot) => spot.member))}</small></td>
-              <td>${same[0].reason}<br><small>${same[0].remedy}</small></td>
-            </tr>`,
-          )}</tbody>
-        </table></div>
-      </details>`
-    : nothing;
-
-const COLOURS = { good: '%232e9e5b', warning: '%23d99a00', bad: '%23d83a3a' };
-
-/** The tab tells it too, for those who look at something else. */
-function announce(status) {
-  document.title = `${status.replaceAll('_', ' ')} · Quorumwatch`;
-  document.getElementById('icon').href =
-    `data:image/svg+xml,<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 8 8'><circle cx='4' cy='4' r='4' fill='${COLOURS[tone(status)]}'/></svg>`;
-}
-
-// Who chooses a cluster wants to see it, however much stands above it.
-addEventListener('hashchange', async () => {
-  await agent.look();
-  document.getElementById('committee')?.scrollIntoView();
+addEventListener('redraw', draw);
+addEventListener('hashchange', () => {
+  state.page = null;
+  draw();
+  document.querySelector('main')?.focus({ preventScroll: true });
+  poll();
 });
-agent.look();
+document.addEventListener('visibilitychange', () => document.hidden || poll());
+setInterval(checkAge, 1_000);
+draw();
+poll();

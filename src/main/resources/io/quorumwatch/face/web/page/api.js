@@ -1,0 +1,62 @@
+// @ts-check
+// Requests to the agent. Paths are relative, so that the UI works behind a path prefix.
+
+const TIMEOUT_MS = 8_000;
+
+/** An error response from the agent itself, as opposed to a failure to reach it. */
+export class ApiError extends Error {
+  /** @param {number} status @param {string} message */
+  constructor(status, message) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** @param {string} path @returns {Promise<any>} */
+export async function request(path, method = 'GET') {
+  // Resolving against the origin drops credentials in the page's URL, which fetch rejects.
+  const url = new URL(path, location.origin + location.pathname);
+  const response = await fetch(url, { method, signal: AbortSignal.timeout(TIMEOUT_MS) }).catch((failure) => {
+    throw new Error(failure.name === 'TimeoutError' ? `no response within ${TIMEOUT_MS / 1000} s` : 'connection failed');
+  });
+  const body = await response.json().catch(() => null);
+  if (body?.error && body.remedy) {
+    throw new ApiError(response.status, body.error);
+  }
+  // A health report is valid with status 503.
+  if (!body || !(response.ok || body.components)) {
+    throw new Error(`unexpected response with HTTP status ${response.status}`);
+  }
+  return body;
+}
+
+/** @type {Map<string, {expires: number, body: unknown}>} */
+const cache = new Map();
+
+/** Requests data that changes slowly. @param {string} path @param {number} maxAgeMs @returns {Promise<any>} */
+export async function cached(path, maxAgeMs) {
+  cache.forEach(({ expires }, key) => expires < Date.now() && cache.delete(key));
+  const entry = cache.get(path) ?? { body: await request(path), expires: Date.now() + maxAgeMs };
+  cache.set(path, entry);
+  return entry.body;
+}
+
+/** A rejection handler that turns the given statuses into null. @param {number[]} statuses */
+export const nullOn = (...statuses) => (/** @type {unknown} */ failure) => {
+  if (failure instanceof ApiError && statuses.includes(failure.status)) {
+    return null;
+  }
+  throw failure;
+};
+
+/** @param {unknown} failure */
+export const messageOf = (failure) => (failure instanceof Error ? failure.message : String(failure));
+
+/** @param {string} name */
+export const clusterPath = (name) => `api/v1/clusters/${encodeURIComponent(name)}`;
+
+/** @param {string} id @returns {Promise<import('./types.js').Incident | null>} */
+export const fetchIncident = (id) => request(`api/v1/incidents/${encodeURIComponent(id)}`).catch(nullOn(404));
+
+/** @returns {Promise<import('./types.js').StatusHistory>} */
+export const fetchHistory = () => cached('api/v1/history', 10_000);

@@ -1,0 +1,66 @@
+// @ts-check
+// The conditions of a cluster that are active or cannot be evaluated.
+
+/** @import { BlindSpot, Cluster, Finding, Verdict } from './types.js' */
+import { html, nothing } from './lit-html.js';
+import { groupBy, label, names } from './format.js';
+import { badge, severityBadge, table, time } from './widgets.js';
+
+/** Describes findings that share a summary. @param {Finding[]} findings */
+export function findingText(findings) {
+  const summary = findings[0].summary ?? label(findings[0].condition);
+  const subjects = names(findings.map(({ subject }) => subject));
+  return !subjects || summary.split(' ').includes(subjects) ? summary : `${summary}: ${subjects}`;
+}
+
+/** @param {Cluster} cluster @param {number} now */
+export function conditions(cluster, now) {
+  /** @param {Verdict['state']} state */
+  const groups = (state) =>
+    groupBy(
+      cluster.findings.filter((finding) => finding.state === state).sort((a, b) => a.since.localeCompare(b.since)),
+      ({ summary, severity, reason }) => [summary, severity, reason],
+    );
+  const active = [...groups('firing'), ...groups('pending')];
+  const unknown = groups('unknown');
+  return html`<section class="card">
+    <h2>Conditions</h2>
+    ${active.length ? nothing : html`<p>${cluster.status === 'ready' ? 'All available checks pass.' : 'No condition is firing.'}</p>`}
+    <ul class="conditions">
+      ${active.map(
+        (group) => html`<li>
+          <span>${group[0].state === 'firing' ? severityBadge(group[0].severity) : badge('unknown', 'Pending')}</span>
+          <span title=${group[0].condition}>${findingText(group)} <small>since ${time(group[0].since, now)}</small></span>
+        </li>`,
+      )}
+    </ul>
+    ${unknown.length
+      ? html`<details>
+          <summary>Not evaluated (${unknown.length})</summary>
+          ${table(['Check', 'Reason'], unknown.map((group) => [findingText(group), unknownReason(group[0].reason, cluster.terms)]))}
+        </details>`
+      : nothing}
+  </section>`;
+}
+
+/** @param {string} reason @param {Cluster['terms']} terms */
+const unknownReason = (reason, terms) =>
+  ({
+    'not-looked-yet': 'Not scraped yet',
+    'needs-time': 'Needs more samples',
+    'member-unseen': `The ${terms.member} is down`,
+    'member-hidden': `The ${terms.member} does not respond`,
+    'majority-unseen': 'No majority is reachable',
+    'no-single-leader': `No single ${terms.leader}`,
+  })[reason] ?? label(reason);
+
+/** @param {BlindSpot[]} spots */
+export function blindSpots(spots) {
+  const rows = groupBy(spots, ({ reason, remedy }) => [reason, remedy]).map((group) => [
+    html`${group[0].reason} <small>${names(group.map(({ member }) => member))}</small>`,
+    group[0].remedy,
+  ]);
+  return rows.length
+    ? html`<details class="card"><summary>Blind spots (${rows.length})</summary>${table(['Missing input', 'Remedy'], rows)}</details>`
+    : nothing;
+}

@@ -1,0 +1,58 @@
+// @ts-check
+// Plain-text formatting. Times are in UTC, as in the agent's logs and alerts.
+
+/** @param {string} text */
+export const capitalise = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Turns a key such as `member-stopped` into words. @param {string} key */
+export const label = (key) => capitalise(key.replace(/[-_]/g, ' '));
+
+/** @param {number} amount @param {string} noun */
+export const count = (amount, noun) => `${amount} ${noun}${amount === 1 ? '' : 's'}`;
+
+/** Sorts m2 before m10. */
+export const byName = new Intl.Collator('en', { numeric: true }).compare;
+
+/** Lists names, and counts those beyond the limit. @param {(string | null)[]} subjects */
+export function names(subjects, limit = 8) {
+  const all = [...new Set(subjects)].filter((name) => name !== null).sort(byName);
+  return all.slice(0, limit).join(', ').replaceAll('->', ' → ') + (all.length > limit ? ` and ${all.length - limit} more` : '');
+}
+
+/** A duration in its two largest units, such as `4 min 10 s`. @param {number} milliseconds */
+export function duration(milliseconds) {
+  const seconds = Math.max(0, Math.round(milliseconds / 1000));
+  const amounts = [seconds / 86400, (seconds / 3600) % 24, (seconds / 60) % 60, seconds % 60].map(Math.floor);
+  const first = amounts.findIndex(Boolean);
+  const parts = ['d', 'h', 'min', 's'].map((unit, index) => amounts[index] && `${amounts[index]} ${unit}`);
+  return first < 0 ? '0 s' : parts.slice(first, first + 2).filter(Boolean).join(' ');
+}
+
+/** The time of day. @param {number} milliseconds */
+export const clock = (milliseconds, withSeconds = true) => new Date(milliseconds).toISOString().slice(11, withSeconds ? 19 : 16);
+
+/** @param {number} value @param {string} unit @returns {string} */
+export function quantity(value, unit = 'number') {
+  if (unit === 'bytes') {
+    const power = Math.min(4, Math.floor(Math.log2(Math.max(1, value)) / 10));
+    return `${quantity(value / 1024 ** power)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;
+  }
+  if (unit === 'seconds') {
+    return value > 0 && value < 1 ? `${quantity(value * 1000)} ms` : `${quantity(value)} s`;
+  }
+  return value.toLocaleString('en', Math.abs(value) < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 });
+}
+
+/**
+ * Groups items with equal keys, in order of first appearance.
+ * @template T
+ * @param {T[]} items @param {(item: T) => unknown} keyOf @returns {T[][]}
+ */
+export function groupBy(items, keyOf) {
+  const groups = new Map();
+  for (const item of items) {
+    const key = JSON.stringify(keyOf(item));
+    groups.set(key, groups.get(key) ?? []).get(key).push(item);
+  }
+  return [...groups.values()];
+}

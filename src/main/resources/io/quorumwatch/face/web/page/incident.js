@@ -1,0 +1,78 @@
+// @ts-check
+// The page of one incident, open or resolved. Notifications link here.
+
+/** @import { ClusterSummary, Incident, Page, Symptom, Tone } from './types.js' */
+import { html, nothing } from './lit-html.js';
+import { fetchIncident } from './api.js';
+import { causeCard, causeTitle, evidence, incidentBadge, otherCauses } from './cause.js';
+import { chartGrid } from './charts.js';
+import { loadDetails, quorumText } from './cluster.js';
+import { findingText } from './conditions.js';
+import { duration, groupBy } from './format.js';
+import { incidentUrl } from './routes.js';
+import { topology } from './topology.js';
+import { badge, clusterLink, messagePage, notice, severityBadge, severityTone, time } from './widgets.js';
+
+/** @typedef {{at: string, tone: Tone, content: unknown}} TimelineEvent */
+
+/** @param {ClusterSummary[]} clusters @param {string} id @returns {Promise<Page>} */
+export async function incidentPage(clusters, id) {
+  const incident = await fetchIncident(id);
+  if (!incident) {
+    return messagePage('Incident not found', `There is no incident ${id} among the open and the last 100 resolved incidents.`);
+  }
+  const { watched, resolved_at: resolvedAt, causes: [cause] } = incident;
+  const summary = clusters.find(({ name }) => name === watched);
+  const [cluster, charts] = await loadDetails(summary);
+  const newer = resolvedAt && summary?.incident?.id !== incident.id && summary?.incident;
+  const runbook = `runbook/${encodeURIComponent(watched)}#cause-${encodeURIComponent(cause.cause)}`;
+  return {
+    title: `${causeTitle(cause)} · ${watched}`,
+    render: (now) => html`
+      ${newer ? notice('warning', html`This cluster has an open incident: <a href=${incidentUrl(newer.id)}>${causeTitle(newer)}</a>`) : nothing}
+      <div class="heading">
+        <h1>Incident in ${summary ? clusterLink(watched) : watched}</h1>
+        ${incidentBadge(incident)}
+        <p>${[age(incident, now), !resolvedAt && summary && quorumText(summary)].filter(Boolean).join(' · ')}</p>
+        ${summary ? html`<a class="aside" href=${runbook}>Runbook</a>` : nothing}
+      </div>
+      ${causeCard(incident, now, evidence(cause, now))} ${otherCauses(incident, now)}
+      <div class="pair">${timeline(incident, now)} ${cluster && !resolvedAt ? topology(cluster, 'Current topology') : nothing}</div>
+      ${charts && (!resolvedAt || resolvedAt > charts.from) ? chartGrid(charts, incident) : nothing}
+    `,
+  };
+}
+
+/** @param {Incident} incident @param {number} now */
+const age = ({ opened_at: opened, resolved_at: resolved }, now) =>
+  resolved ? `Lasted ${duration(Date.parse(resolved) - Date.parse(opened))}` : `Open for ${duration(now - Date.parse(opened))}`;
+
+/** @param {Incident} incident @param {number} now */
+function timeline(incident, now) {
+  const symptoms = [...incident.findings].sort((a, b) => a.since.localeCompare(b.since));
+  /** @type {TimelineEvent[]} */
+  const events = [
+    ...groupBy(symptoms, (each) => [each.condition, each.summary, each.severity, each.firing, each.held_back_by, each.since.slice(0, 16)]).map(symptomEvent),
+    { at: incident.opened_at, tone: 'info', content: html`<b>Incident opened</b><small class="line">${incident.id}</small>` },
+  ];
+  events.sort((a, b) => a.at.localeCompare(b.at));
+  if (incident.resolved_at) {
+    events.push({ at: incident.resolved_at, tone: 'good', content: html`<b>Incident resolved</b>` });
+  }
+  return html`<section class="card">
+    <h2>Timeline</h2>
+    <ol class="timeline">${events.map(({ at, tone, content }) => html`<li class=${tone}>${time(at, now)}<div>${content}</div></li>`)}</ol>
+  </section>`;
+}
+
+/** @param {Symptom[]} group @returns {TimelineEvent} */
+function symptomEvent(group) {
+  const [{ condition, since, severity, firing, description, held_back_by: suppressedBy }] = group;
+  return {
+    at: since,
+    tone: firing ? severityTone(severity) : 'unknown',
+    content: html`<b title=${condition}>${findingText(group)}</b> ${firing ? severityBadge(severity) : badge('good', 'No longer firing')}
+      ${suppressedBy ? badge('info', suppressedBy === 'planned-work' ? 'Silenced by maintenance' : 'Inhibited') : nothing}
+      <small class="line">${description}</small>`,
+  };
+}

@@ -1,0 +1,106 @@
+// @ts-check
+// The frame of every page: navigation, banners, footer and the browser tab.
+
+/** @import { Common, Page, Tone } from './types.js' */
+import { html, nothing } from './lit-html.js';
+import { demoControls } from './demo.js';
+import { clock, duration, label, names } from './format.js';
+import { maintenanceNotices } from './maintenance.js';
+import { currentRoute } from './routes.js';
+import { SYMBOLS, badge, notice, statusTone } from './widgets.js';
+
+/** @typedef {{common: Common | null, page: Page | null, failure: string | null, receivedAt: number}} State */
+
+/** @type {Record<string, string>} */
+const AGENT_PROBLEMS = {
+  'most-looks-fail': 'Most scrapes fail',
+  'not-looked-yet': 'Starting',
+  'notifier-failing': 'Notification delivery is failing',
+  'journal-unwritable': 'Cannot write the journal',
+};
+
+/** @param {State} state */
+export function layout(state) {
+  const { common, page, failure } = state;
+  const now = common ? Date.parse(common.overview.generated_at) : 0;
+  return html`
+    <header class="top">
+      <a class="brand" href="#/">
+        <svg viewBox="0 0 24 24" aria-hidden="true">
+          <path d="M12 5 4 19h16z" /><circle cx="12" cy="5" r="3.5" /><circle cx="4" cy="19" r="3.5" /><circle cx="20" cy="19" r="3.5" />
+        </svg>
+        Quorumwatch
+      </a>
+      ${navigation(common)}
+      <span class="overall">
+        ${common ? html`<small>Updated ${clock(now)} UTC</small>` : nothing} <span role="status">${badge(...overall(state))}</span>
+      </span>
+    </header>
+    ${isStale(state) ? staleBanner(state, now) : nothing}
+    <main tabindex="-1" class=${isStale(state) ? 'stale' : ''}>
+      ${common ? [agentNotices(common), maintenanceNotices(common.maintenance, now), demoControls(common.faults)] : nothing}
+      ${page ? page.render(now) : html`<p class="empty">${failure ? 'This page could not be loaded.' : 'Loading…'}</p>`}
+    </main>
+    <footer>
+      Quorumwatch ${common?.agent.details.version} · ${common?.agent.details.agent} · Times are UTC ·
+      <a href="health?pretty">Health</a> · <a href="metrics">Metrics</a> · <a href="openapi.yaml">API</a>
+    </footer>
+  `;
+}
+
+/** @param {State} state */
+const isStale = ({ common, failure }) => failure !== null || common?.agent.details.reason === 'stale';
+
+/** @param {State} state @returns {[Tone, string]} */
+function overall(state) {
+  const status = state.common?.overview.status;
+  return !status || isStale(state) ? ['unknown', 'Unknown'] : [statusTone(status), label(status)];
+}
+
+/** @param {Common | null} common */
+function navigation(common) {
+  const current = currentRoute().section;
+  /** @param {string} section */
+  const link = (section, amount = 0) =>
+    html`<a href="#/${section}" aria-current=${section === current ? 'page' : nothing}>
+      ${label(section)} ${amount ? html`<span class="count">${amount}</span>` : nothing}
+    </a>`;
+  return html`<nav aria-label="Main">
+    ${link('clusters')} ${link('incidents', common?.overview.clusters.filter((cluster) => cluster.incident).length)}
+    ${link('maintenance', common?.maintenance.windows.length)}
+    ${common?.fleet.enabled ? link('fleet', common.fleet.problems.length) : nothing}
+  </nav>`;
+}
+
+/** The age is outside the alert, so that a screen reader announces the banner once. @param {State} state @param {number} now */
+const staleBanner = ({ common, failure, receivedAt }, now) =>
+  html`<div class="stale-banner">
+    <span role="alert">
+      <b>${common ? 'This data is stale.' : 'No data.'}</b>
+      ${failure ? `Cannot get an update from the agent: ${failure}.` : 'The agent has stopped evaluating health.'}
+    </span>
+    ${common && failure ? `Last update at ${clock(now)} UTC, ${duration(Date.now() - receivedAt)} ago. Retrying.` : nothing}
+  </div>`;
+
+/** @param {Common} common */
+function agentNotices({ agent, overview }) {
+  const explained = overview.clusters.some((cluster) => cluster.incident) ? 'most-looks-fail' : null;
+  const stale = overview.clusters.filter((cluster) => cluster.stale).map((cluster) => cluster.name);
+  return [
+    stale.length ? notice('unknown', html`<b>No current data</b> for ${names(stale, 3)}.`) : nothing,
+    Object.values(agent.components)
+      .filter(({ status, reason }) => status !== 'ready' && reason !== explained && reason !== 'stale')
+      .map(({ status, reason = status, details }) =>
+        notice('warning', html`<b>Agent: ${AGENT_PROBLEMS[reason] ?? label(reason)}.</b> ${details?.error ?? details?.lost?.join(', ')}`),
+      ),
+  ];
+}
+
+/** Shows the overall status in the tab's title and icon. @param {State} state */
+export function updateTab(state) {
+  const [tone] = overall(state);
+  document.title = `${SYMBOLS[tone]} ${isStale(state) ? 'Stale' : (state.page?.title ?? 'Loading')} · Quorumwatch`;
+  const colour = getComputedStyle(document.body).getPropertyValue(`--${tone}`);
+  const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 8 8"><circle cx="4" cy="4" r="4" fill="${colour}"/></svg>`;
+  document.getElementById('icon')?.setAttribute('href', `data:image/svg+xml,${encodeURIComponent(icon)}`);
+}

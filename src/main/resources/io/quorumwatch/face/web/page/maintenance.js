@@ -1,0 +1,49 @@
+// @ts-check
+// Maintenance windows. Active ones appear on every page, because a forgotten window hides real faults.
+
+/** @import { Common, MaintenanceWindow, Page } from './types.js' */
+import { html, nothing } from './lit-html.js';
+import { count, duration, label, names } from './format.js';
+import { badge, notice, table, time } from './widgets.js';
+
+const MAX_NOTICES = 2;
+
+/** @param {MaintenanceWindow} window @param {number} limit */
+const scope = ({ clusters, members }, limit) => `${members.length ? `${names(members, limit)} in ` : ''}${names(clusters, limit) || 'all clusters'}`;
+
+/** @param {Common['maintenance']} maintenance @param {number} now */
+export function maintenanceNotices({ windows, problems }, now) {
+  const active = windows.filter(({ state }) => state === 'active');
+  const lines = active.slice(0, MAX_NOTICES).map(
+    (each) => html`<p>
+      <a href="#/maintenance"><b>Maintenance</b></a> on ${scope(each, 3)} until ${time(each.until, now)}
+      (${duration(Date.parse(each.until) - now)} left)${each.reason && `: ${each.reason}`}
+    </p>`,
+  );
+  if (active.length > MAX_NOTICES) {
+    lines.push(html`<a href="#/maintenance">${count(active.length - MAX_NOTICES, 'more active window')}</a>`);
+  }
+  return [lines.length ? notice('info', lines) : nothing, problems.map((problem) => notice('warning', problem))];
+}
+
+/** @param {MaintenanceWindow[]} windows @returns {Page} */
+export const maintenancePage = (windows) => ({
+  title: 'Maintenance',
+  render: (now) => html`<div class="heading"><h1>Maintenance</h1></div>
+    <section class="card">
+      ${windows.length
+        ? table(['Scope', 'State', 'From', 'Until', 'Reason', 'Source'], windows.map((each) => row(each, now)))
+        : html`<p>No window is active or scheduled.</p>`}
+      <small>Add and end windows with <code>quorumwatch maintenance</code> or in the configuration file.</small>
+    </section>`,
+});
+
+/** @param {MaintenanceWindow} entry @param {number} now */
+const row = (entry, now) => [
+  html`<b>${scope(entry, Infinity)}</b><small class="line">${entry.outage ? 'An outage is expected' : ''}</small>`,
+  entry.state === 'active' ? badge('info', 'Active') : label(entry.state),
+  entry.from ? time(entry.from, now) : '–',
+  time(entry.until, now),
+  html`${entry.reason ?? '–'}<small class="line">${entry.author}</small>`,
+  html`${entry.source === 'api' ? 'API' : 'Configuration'}<small class="line">${entry.id}</small>`,
+];

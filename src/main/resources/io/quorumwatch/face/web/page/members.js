@@ -1,0 +1,78 @@
+// @ts-check
+// The members of a cluster, with restart advice on request.
+
+/** @import { Cluster, Member, Tone } from './types.js' */
+import { html, nothing } from './lit-html.js';
+import { clusterPath, messageOf, request } from './api.js';
+import { byName, capitalise, duration, label, quantity } from './format.js';
+import { redraw } from './routes.js';
+import { badge, table } from './widgets.js';
+
+/** Advice holds only for the moment it was given, so it disappears. */
+const ADVICE_SHOWN_MS = 15_000;
+
+/** @type {{cluster: string, member: string, text: string, at: number} | null} */
+let advice = null;
+
+/** @param {Cluster} cluster @param {Member} member @returns {[Tone, string]} */
+export function memberStatus(cluster, { name, up, failure, state }) {
+  if (!up) {
+    return failure ? ['bad', failure === 'refused' ? 'Down' : 'Scrape failed'] : ['unknown', 'Not scraped'];
+  }
+  const text = state === 'unknown' ? 'Up' : label(cluster.terms[state] ?? state);
+  if (state === 'hung' || (cluster.leaders.length > 1 && cluster.leaders.includes(name))) {
+    return ['bad', text];
+  }
+  const firing = cluster.findings.some((finding) => finding.state === 'firing' && finding.subject === name);
+  return [firing || !['leader', 'follower', 'unknown'].includes(state) ? 'warning' : 'good', text];
+}
+
+/** @param {Cluster} cluster @param {number} now */
+export function memberTable(cluster, now) {
+  const { terms } = cluster;
+  const members = [...cluster.members].sort((a, b) => Number(b.in_group) - Number(a.in_group) || byName(a.name, b.name));
+  const severalRoles = members.some(({ role }) => role !== members[0].role);
+  /** @param {Member} member @param {number | null | undefined} value */
+  const current = (member, value) => (member.up && typeof value === 'number' ? quantity(value) : null);
+  /** @type {[string, (member: Member) => unknown][]} */
+  const columns = [
+    ['Name', (member) => html`<b>${member.name}</b><small class="line">${member.address}</small>`],
+    ['State', (member) => stateCell(cluster, member, now)],
+    ['Role', (member) => (severalRoles ? member.role : null)],
+    [terms.index, (member) => current(member, member.signals['commit-index'])],
+    ['Lag', (member) => current(member, cluster.lag[member.name]?.entries)],
+    [terms.links, (member) => current(member, member.signals.bonds)],
+    ['Restart', (member) => (member.up ? restartCell(cluster.name, member.name) : null)],
+  ];
+  const used = columns.filter(([, cell]) => members.some(cell));
+  return html`<section class="card members">
+    <h2>${capitalise(terms.members)}</h2>
+    ${members.length
+      ? table(used.map(([heading]) => capitalise(heading)), members.map((member) => used.map(([, cell]) => cell(member) ?? '–')))
+      : html`<p>No ${terms.members} were discovered.</p>`}
+  </section>`;
+}
+
+/** @param {Cluster} cluster @param {Member} member @param {number} now */
+function stateCell(cluster, member, now) {
+  const { name, failure, error, last_seen_at: seen } = member;
+  const silenced = cluster.maintenance.some(({ state, members }) => state === 'active' && (!members.length || members.includes(name)));
+  const lastSeen = seen ? `last seen ${duration(now - Date.parse(seen))} ago` : 'never reached';
+  return html`${badge(...memberStatus(cluster, member))} ${silenced ? badge('info', 'Maintenance') : nothing}
+    ${failure ? html`<small class="line">${label(failure)}${error && ` (${error})`}, ${lastSeen}</small>` : nothing}`;
+}
+
+/** @param {string} cluster @param {string} member */
+function restartCell(cluster, member) {
+  const check = async () => {
+    const text = await request(`${clusterPath(cluster)}/safe-to-restart?member=${encodeURIComponent(member)}`).then(
+      ({ safe, message }) => `${safe ? 'Yes' : 'No'}. ${message}`,
+      (failure) => `Unknown: ${messageOf(failure)}.`,
+    );
+    advice = { cluster, member, text, at: Date.now() };
+    redraw();
+  };
+  const shown = advice?.cluster === cluster && advice.member === member && Date.now() - advice.at < ADVICE_SHOWN_MS;
+  return html`<button aria-label="Safe to restart? ${member}" @click=${check}>Safe to restart?</button>
+    <span class="line" role="status">${shown ? advice?.text : nothing}</span>`;
+}

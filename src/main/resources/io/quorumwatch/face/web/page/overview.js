@@ -1,0 +1,98 @@
+// @ts-check
+// All clusters, worst first. The number of requests does not depend on the number of clusters.
+
+/** @import { ClusterSummary, Page, StatusHistory, Tone } from './types.js' */
+import { html, nothing } from './lit-html.js';
+import { fetchHistory } from './api.js';
+import { causeTitle } from './cause.js';
+import { quorumText } from './cluster.js';
+import { byName, count, duration } from './format.js';
+import { currentRoute, incidentUrl, setQuery } from './routes.js';
+import { strip, stripLegend } from './strip.js';
+import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, messagePage } from './widgets.js';
+
+const MAX_ROWS = 500;
+const SEVERITIES = ['info', 'warning', 'page', 'critical'];
+
+/** Worst first. @type {{key: string, tone: Tone, text: string}[]} */
+const STATUSES = [
+  { key: 'not_ready', tone: 'bad', text: 'Not ready' },
+  { key: 'unknown', tone: 'unknown', text: 'Unknown' },
+  { key: 'affected', tone: 'warning', text: 'Affected' },
+  { key: 'ready', tone: 'good', text: 'Ready' },
+];
+
+/** @param {ClusterSummary} cluster */
+const rank = (cluster) => STATUSES.findIndex(({ tone }) => tone === clusterTone(cluster));
+
+/** @param {ClusterSummary} cluster */
+const severity = (cluster) => SEVERITIES.indexOf(cluster.incident?.severity ?? '');
+
+/** @param {ClusterSummary} cluster */
+const inMaintenance = (cluster) => cluster.maintenance.some(({ state }) => state === 'active');
+
+/** @param {ClusterSummary[]} clusters @returns {Promise<Page>} */
+export async function overviewPage(clusters) {
+  if (!clusters.length) {
+    return messagePage('No clusters', 'The agent is not watching any cluster yet.');
+  }
+  const history = await fetchHistory();
+  const sorted = [...clusters].sort((a, b) => rank(a) - rank(b) || severity(b) - severity(a) || byName(a.name, b.name));
+  return { title: 'Clusters', render: (now) => overview(sorted, history, now) };
+}
+
+/** @param {ClusterSummary[]} clusters @param {StatusHistory} history @param {number} now */
+function overview(clusters, history, now) {
+  const { query } = currentRoute();
+  const status = query.get('status');
+  const filter = query.get('q') ?? '';
+  const matching = clusters.filter((cluster) => (!status || STATUSES[rank(cluster)].key === status) && matches(cluster, filter));
+  const strips = new Map(history.clusters.map((each) => [each.name, each]));
+  return html`
+    <div class="heading"><h1>Clusters</h1></div>
+    <div class="totals" role="group" aria-label="Filter by status">
+      ${STATUSES.map(({ key, tone, text }) => {
+        const total = clusters.filter((cluster) => clusterTone(cluster) === tone).length;
+        return html`<button class=${total ? tone : 'unknown'} aria-pressed=${key === status} @click=${() => setQuery('status', key === status ? '' : key)}>
+          <b>${total}</b> <span aria-hidden="true">${SYMBOLS[tone]}</span> ${text}
+        </button>`;
+      })}
+    </div>
+    <section class="card">
+      <div class="toolbar">
+        <input type="search" aria-label="Filter clusters" placeholder="Filter by name, profile, cause or agent" .value=${filter}
+          @input=${(/** @type {{target: HTMLInputElement}} */ event) => setQuery('q', event.target.value)}>
+        <small role="status">${Math.min(matching.length, MAX_ROWS)} of ${count(clusters.length, 'cluster')}</small>
+        ${stripLegend()}
+      </div>
+      <div class="cluster-row columns" aria-hidden="true"><span>Status</span><span>Cluster</span><span>Summary</span><span>Last 24 hours</span></div>
+      <ul class="clusters">
+        ${matching.slice(0, MAX_ROWS).map((cluster) => row(cluster, strip(history, strips.get(cluster.name)), now))}
+      </ul>
+      ${matching.length ? nothing : html`<p class="empty">No cluster matches the filter.</p>`}
+    </section>
+  `;
+}
+
+/** @param {ClusterSummary} cluster @param {string} filter */
+function matches(cluster, filter) {
+  const { name, profile, agents, incident } = cluster;
+  const text = [name, profile, ...agents, incident?.cause, inMaintenance(cluster) ? 'maintenance' : ''].join(' ').toLowerCase();
+  return filter.toLowerCase().split(/\s+/).every((word) => text.includes(word));
+}
+
+/** @param {ClusterSummary} cluster @param {unknown} history @param {number} now */
+function row(cluster, history, now) {
+  const { incident, members } = cluster;
+  return html`<li class="cluster-row">
+    <div>${clusterBadge(cluster)}</div>
+    <div><b>${clusterLink(cluster.name)}</b> <small>${cluster.profile}${cluster.stale ? '' : ` · ${members.up}/${members.total} up`}</small></div>
+    <div>
+      ${incident
+        ? html`<a href=${incidentUrl(incident.id)}>${causeTitle(incident)}</a> <small>${duration(now - Date.parse(incident.opened_at))}</small>`
+        : html`<small>${quorumText(cluster)}</small>`}
+      ${inMaintenance(cluster) ? badge('info', 'Maintenance') : nothing}
+    </div>
+    ${history}
+  </li>`;
+}

@@ -1,0 +1,39 @@
+// @ts-check
+// Page addresses. They are URL fragments, so a proxy needs no rewrite rules for them.
+
+/** @param {string} name */
+export const clusterUrl = (name) => `#/clusters/${encodeURIComponent(name)}`;
+
+/** @param {string} id */
+export const incidentUrl = (id) => `#/incidents/${encodeURIComponent(id)}`;
+
+/** The current address. `#NAME` is short for `#/clusters/NAME`. */
+export function currentRoute() {
+  const [path, query] = location.hash.slice(1).split('?');
+  const [, section, ...rest] = (path.startsWith('/') ? path : `/clusters/${path}`).replace(/\/$/, '').split('/');
+  return { section: section || 'clusters', id: decode(rest.join('/')), query: new URLSearchParams(query) };
+}
+
+/** @param {string} text */
+function decode(text) {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/** Renders the page again from the data it has. */
+export const redraw = () => dispatchEvent(new Event('redraw'));
+
+/** Stores a filter in the address without adding a history entry. @param {string} key @param {string} value */
+export function setQuery(key, value) {
+  const { section, query } = currentRoute();
+  if (value) {
+    query.set(key, value);
+  } else {
+    query.delete(key);
+  }
+  history.replaceState(null, '', `#/${section}?${query}`.replace(/\?$/, ''));
+  redraw();
+}

@@ -1,0 +1,170 @@
+// The parts of the HTTP API that the UI reads; see openapi.yaml. Used only by the type check.
+
+export type Tone = 'good' | 'warning' | 'bad' | 'unknown' | 'info';
+
+export interface MaintenanceWindow {
+  id: string;
+  source: 'api' | 'config';
+  state: 'active' | 'scheduled';
+  clusters: string[];
+  members: string[];
+  from: string | null;
+  until: string;
+  outage: boolean;
+  reason: string | null;
+  author: string | null;
+}
+
+export interface ClusterBase {
+  name: string;
+  profile: string;
+  status: string;
+  looked: boolean;
+  stale: boolean;
+  leaders: string[];
+  votes: number;
+  quorum_lost: boolean;
+  failure_tolerance: number | null;
+  agents: string[];
+  maintenance: MaintenanceWindow[];
+  incident: { id: string; severity: string; opened_at: string; cause: string; subjects: string[] } | null;
+}
+
+export interface ClusterSummary extends ClusterBase {
+  members: { up: number; total: number };
+}
+
+export interface Cluster extends ClusterBase {
+  terms: Record<string, string>;
+  members: Member[];
+  links: Record<string, Record<string, boolean> | undefined>;
+  lag: Record<string, { entries: number | null } | undefined>;
+  findings: Verdict[];
+}
+
+export interface Member {
+  name: string;
+  role: string;
+  state: string;
+  up: boolean;
+  in_group: boolean;
+  address: string | null;
+  failure: string | null;
+  error: string | null;
+  last_seen_at: string | null;
+  signals: Record<string, number | undefined>;
+}
+
+export interface Finding {
+  condition: string;
+  subject: string | null;
+  severity: string;
+  since: string;
+  summary?: string;
+}
+
+export interface Verdict extends Finding {
+  state: 'firing' | 'pending' | 'unknown';
+  reason: string;
+  evidence: { fragment_members?: string[][] };
+}
+
+export interface Symptom extends Finding {
+  firing: boolean;
+  held_back_by: string | null;
+  description?: string;
+}
+
+export interface Cause {
+  cause: string;
+  summary?: string;
+  subjects: string[];
+  likelihood: string;
+  recovered: boolean;
+  for: string[];
+  against: string[];
+  unknown: string[];
+  next: string;
+}
+
+export interface Incident {
+  id: string;
+  watched: string;
+  severity: string;
+  opened_at: string;
+  resolved_at: string | null;
+  findings: Symptom[];
+  causes: Cause[];
+}
+
+export interface Strip {
+  name: string;
+  intervals: string;
+  ready_seconds: number;
+  affected_seconds: number;
+  not_ready_seconds: number;
+}
+
+export interface StatusHistory {
+  from: string;
+  step_seconds: number;
+  clusters: Strip[];
+}
+
+export interface Chart {
+  key: string;
+  title: string;
+  unit: string;
+  omitted: number;
+  series: { name: string; values: (number | null)[] }[];
+}
+
+export interface Charts {
+  from: string;
+  step_seconds: number;
+  charts: Chart[];
+}
+
+export interface BlindSpot {
+  watched: string;
+  member: string | null;
+  reason: string;
+  remedy: string;
+}
+
+export interface Fleet {
+  enabled: boolean;
+  replicas: number;
+  agents: { id: string; self: boolean; state: string; version: string; last_seen_at: string; clusters: number; config_differs: boolean; config_differences: string[] }[];
+  assignments: { cluster: string; agents: string[] }[];
+  disagreements: { cluster: string; statuses: Record<string, string> }[];
+  cut_off: { agent: string; cluster: string }[];
+  problems: string[];
+}
+
+export interface Fault {
+  fault: string;
+  description: string;
+  expectation: string;
+  active: { members: string[] }[];
+}
+
+export interface AgentHealth {
+  details: { agent?: string; version?: string; reason?: string };
+  components: Record<string, { status: string; reason?: string; details?: { error?: string; lost?: string[] } }>;
+}
+
+/** The data that every page needs. */
+export interface Common {
+  overview: { status: string; generated_at: string; clusters: ClusterSummary[] };
+  agent: AgentHealth;
+  maintenance: { windows: MaintenanceWindow[]; problems: string[] };
+  fleet: Fleet;
+  faults: Fault[] | null;
+}
+
+/** A page with its data loaded. `now` is the agent's time of that data, in milliseconds. */
+export interface Page {
+  title: string;
+  render(now: number): unknown;
+}

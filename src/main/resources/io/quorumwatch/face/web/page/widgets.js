@@ -1,0 +1,63 @@
+// @ts-check
+// Templates that several pages share. Every status has a symbol and a word as well as a colour.
+
+/** @import { ClusterBase, Page, Tone } from './types.js' */
+import { html } from './lit-html.js';
+import { clock, label } from './format.js';
+import { clusterUrl } from './routes.js';
+
+export const SYMBOLS = { good: '✓', warning: '▲', bad: '✕', unknown: '?', info: '◆' };
+
+/** @param {Tone} tone @param {string} text */
+export const badge = (tone, text) => html`<span class="badge ${tone}"><span aria-hidden="true">${SYMBOLS[tone]}</span> ${text}</span>`;
+
+/** @param {string} status @returns {Tone} */
+export const statusTone = (status) => (status === 'ready' ? 'good' : status === 'affected' ? 'warning' : 'bad');
+
+/** @param {string} status */
+export const statusBadge = (status) => badge(statusTone(status), label(status));
+
+/** @param {ClusterBase} cluster @returns {Tone} */
+export const clusterTone = (cluster) => (cluster.stale || !(cluster.looked || cluster.incident) ? 'unknown' : statusTone(cluster.status));
+
+/** @param {ClusterBase} cluster */
+export const clusterBadge = (cluster) => (clusterTone(cluster) === 'unknown' ? badge('unknown', 'Unknown') : statusBadge(cluster.status));
+
+/** @param {string} severity @returns {Tone} */
+export const severityTone = (severity) => (severity === 'info' || severity === 'warning' ? severity : 'bad');
+
+/** @param {string} severity */
+export const severityBadge = (severity) => badge(severityTone(severity), label(severity));
+
+/** @param {string} name */
+export const clusterLink = (name) => html`<a href=${clusterUrl(name)}>${name}</a>`;
+
+/** A time, with its date unless that is today. @param {string} iso @param {number} now */
+export function time(iso, now) {
+  const date = iso.slice(0, 10);
+  const today = new Date(now).toISOString().startsWith(date);
+  return Number.isNaN(Date.parse(iso))
+    ? iso
+    : html`<time datetime=${iso} title=${new Date(iso).toString()}>${today ? '' : `${date} `}${clock(Date.parse(iso))}</time>`;
+}
+
+/** @param {Tone} tone @param {unknown} content */
+export const notice = (tone, content) =>
+  html`<div class="notice ${tone}"><span aria-hidden="true">${SYMBOLS[tone]}</span><div>${content}</div></div>`;
+
+/** A table whose rows become labelled blocks on a narrow screen. @param {string[]} headings @param {unknown[][]} rows */
+export const table = (headings, rows) =>
+  html`<table class="data">
+    <thead><tr>${headings.map((heading) => html`<th scope="col">${heading}</th>`)}</tr></thead>
+    <tbody>${rows.map((cells) => html`<tr>${cells.map((cell, index) => html`<td data-label=${headings[index]}>${cell}</td>`)}</tr>`)}</tbody>
+  </table>`;
+
+/** @param {string} title @param {string} text @returns {Page} */
+export const messagePage = (title, text) => ({
+  title,
+  render: () => html`<section class="card empty">
+    <h1>${title}</h1>
+    <p>${text}</p>
+    <p><a href="#/">Clusters</a> · <a href="#/incidents">Incidents</a></p>
+  </section>`,
+});

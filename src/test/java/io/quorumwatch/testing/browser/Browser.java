@@ -1,0 +1,146 @@
+package io.quorumwatch.testing.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.testing.process.Programs;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.logging.Level;
+import org.openqa.selenium.By;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+
+/** Headless Chromium. Closing it fails the test if a page logged an error, which includes every failed request. */
+public final class Browser implements AutoCloseable {
+
+    private static final int DESKTOP_WIDTH = 1280;
+    private static final int PHONE_WIDTH = 390;
+
+    private final ChromeDriver driver;
+    private final List<String> expectedErrors = new ArrayList<>();
+
+    private Browser(ChromeDriver driver) {
+        this.driver = driver;
+    }
+
+    /** Starts the installed browser with an empty profile. It resolves no host other than loopback. */
+    public static Browser start() {
+        ChromeOptions options = new ChromeOptions()
+                .setBinary(Programs.require("chromium").toFile())
+                .addArguments(
+                        "--headless",
+                        "--window-size=" + DESKTOP_WIDTH + ",900",
+                        "--hide-scrollbars",
+                        "--disable-gpu",
+                        "--disable-dev-shm-usage",
+                        "--disable-quic",
+                        "--no-first-run",
+                        "--disable-background-networking",
+                        "--disable-component-update",
+                        "--disable-sync",
+                        "--no-proxy-server",
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost");
+        if ("root".equals(System.getProperty("user.name"))) {
+            options.addArguments("--no-sandbox"); // Chromium does not start as root otherwise.
+        }
+        options.setPageLoadTimeout(Waiting.LIMIT);
+        ChromeDriverService service = new ChromeDriverService.Builder()
+                .usingDriverExecutable(Programs.require("chromedriver").toFile())
+                .withTimeout(Waiting.LIMIT)
+                .build();
+        return new Browser(new ChromeDriver(service, options));
+    }
+
+    public void open(URI address) {
+        driver.get(address.toString());
+    }
+
+    /** Waits until the elements that match a CSS selector show all the given texts. */
+    public void awaitText(String selector, String... parts) {
+        Eventually.passes(
+                selector + " shows the text",
+                Waiting.LIMIT,
+                () -> assertThat(String.join("\n", texts(selector))).contains(parts));
+    }
+
+    /** Waits until exactly this many elements match. */
+    public void awaitCount(String selector, int count) {
+        Eventually.passes(
+                selector + " matches " + count,
+                Waiting.LIMIT,
+                () -> assertThat(texts(selector)).hasSize(count));
+    }
+
+    /** The rendered text of each matching element. */
+    public List<String> texts(String selector) {
+        Object texts = driver.executeScript(
+                "return [...document.querySelectorAll(arguments[0])].map(each => each.innerText ?? each.textContent)",
+                selector);
+        return ((List<?>) Objects.requireNonNull(texts))
+                .stream().map(String::valueOf).toList();
+    }
+
+    /** Clicks the first matching element once it exists. */
+    public void click(String selector) {
+        Eventually.passes(
+                "click " + selector,
+                Waiting.LIMIT,
+                () -> driver.findElement(By.cssSelector(selector)).click());
+    }
+
+    public void type(String selector, String text) {
+        driver.findElement(By.cssSelector(selector)).sendKeys(text);
+    }
+
+    /** Checks that the page fits a phone and a desktop without scrolling sideways, and saves both to {@code target/screenshots}. */
+    public void checkLayout(String name) throws IOException {
+        Path directory = Files.createDirectories(Path.of("target", "screenshots"));
+        for (int width : List.of(PHONE_WIDTH, DESKTOP_WIDTH)) {
+            driver.executeCdpCommand(
+                    "Emulation.setDeviceMetricsOverride",
+                    Map.of("width", width, "height", 1400, "deviceScaleFactor", 1, "mobile", false));
+            Files.write(directory.resolve(name + "-" + width + ".png"), driver.getScreenshotAs(OutputType.BYTES));
+            assertThat(driver.executeScript("return document.documentElement.scrollWidth"))
+                    .as("width of %s", name)
+                    .isEqualTo((long) width);
+        }
+    }
+
+    /** Allows console errors that contain this text, for a failure that the test causes on purpose. */
+    public void expectError(String text) {
+        expectedErrors.add(text);
+    }
+
+    /** Leaves the page, so that its server can stop, and fails on any unexpected console error. */
+    public void leave() {
+        driver.get("about:blank");
+        List<String> errors = driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+                .filter(entry -> entry.getLevel().equals(Level.SEVERE))
+                .map(LogEntry::getMessage)
+                .filter(message -> expectedErrors.stream().noneMatch(message::contains))
+                .toList();
+        expectedErrors.clear();
+        assertThat(errors).as("browser console errors").isEmpty();
+    }
+
+    @Override
+    public void close() {
+        try {
+            leave();
+        } finally {
+            driver.quit();
+        }
+    }
+}
