@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -30,20 +31,50 @@ final class MaintenanceReader {
         Set<String> clusters = names(section.items("clusters"));
         Set<String> members = names(section.items("members"));
         Setting fromSetting = section.find("from");
-        Setting untilSetting = section.require("until", "the end of the maintenance window");
-        Instant from = fromSetting == null ? null : fromSetting.time();
-        Instant until = untilSetting == null ? null : untilSetting.time();
+        Setting untilSetting = section.find("until");
+        Setting forSetting = section.find("for");
+        Instant from = time(fromSetting);
+        Instant until = time(untilSetting);
+        if (forSetting == null) {
+            if (untilSetting == null) {
+                section.missing("until", "the end of the maintenance window");
+            }
+        } else if (untilSetting != null) {
+            forSetting.refuse("both \"for\" and \"until\" are set", "only one of them", null);
+        } else if (fromSetting == null) {
+            forSetting.refuse(
+                    "without \"from\", the window would start again at every restart",
+                    "\"from\" with \"for\", or \"until\" (to start now, run: quorumwatch maintenance add)",
+                    null);
+        } else {
+            Duration length = forSetting.duration(Duration.ofSeconds(1));
+            until = from == null || length == null ? null : from.plus(length);
+        }
         boolean outage = section.flag("outage", false);
         Setting reasonSetting = section.find("reason");
-        String reason = reasonSetting == null ? null : reasonSetting.text("a short description");
+        String reason = reasonSetting == null ? null : reasonSetting.literal().text("a short description");
         section.close();
-        if (untilSetting == null || until == null) {
+        if (until == null) {
             return null;
         }
-        if (from != null && !from.isBefore(until)) {
+        if (untilSetting != null && from != null && !from.isBefore(until)) {
             untilSetting.refuse("the window does not end after it starts", "a time later than \"from\"", null);
         }
         return new Maintenance(clusters, members, from, until, outage, reason);
+    }
+
+    private static @Nullable Instant time(@Nullable Setting setting) {
+        String text = setting == null ? null : setting.text(TimeText.ALLOWED);
+        if (setting == null || text == null) {
+            return null;
+        }
+        Instant time = TimeText.parse(text);
+        if (time == null) {
+            // The author's time zone is unknown, so UTC is only suggested.
+            String utc = text.replace(' ', 'T') + "Z";
+            setting.refuse(OneLine.quoted(text), TimeText.ALLOWED, TimeText.parse(utc) == null ? null : utc);
+        }
+        return time;
     }
 
     private static Set<String> names(List<Setting> items) {

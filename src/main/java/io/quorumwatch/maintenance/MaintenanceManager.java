@@ -1,0 +1,198 @@
+package io.quorumwatch.maintenance;
+
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.maintenance.MaintenanceException.Kind;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.PollLoop;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Combines configured windows with those added through the API, and applies them. Public methods may be called from any thread. */
+public final class MaintenanceManager extends VerticleBase {
+
+    private static final Duration SYNC_INTERVAL = Duration.ofSeconds(5);
+    private static final int MAX_QUEUED_UPDATES = 64;
+    private static final Logger logger = LoggerFactory.getLogger(MaintenanceManager.class);
+
+    /** A persisted window, and the number of other agents that have not confirmed it. */
+    public record Added(Window window, int unconfirmedAgents) {}
+
+    private record Settings(
+            List<Window> windows,
+            Map<String, Set<String>> members,
+            @Nullable Path tokenFile) {}
+
+    private final WindowStore store;
+    private final @Nullable FleetTransport transport;
+    private final Function<MaintenanceSchedule, Future<Void>> listener;
+    private final AgentClock clock;
+    private volatile Settings settings = new Settings(List.of(), Map.of(), null);
+    private volatile MaintenanceSchedule schedule = new MaintenanceSchedule(List.of(), Map.of(), List.of());
+    private @Nullable WindowReplicator replicator;
+    private @Nullable PollLoop sync;
+    private int queuedUpdates;
+
+    /**
+     * Creates a manager without windows.
+     *
+     * @param directory where windows are persisted; without one, they cannot be added on this agent
+     * @param transport null without a fleet
+     * @param listener applies the schedule; a change succeeds only after it has
+     */
+    public MaintenanceManager(
+            @Nullable Path directory,
+            @Nullable FleetTransport transport,
+            Function<MaintenanceSchedule, Future<Void>> listener,
+            AgentClock clock) {
+        store = new WindowStore(directory);
+        this.transport = transport;
+        this.listener = listener;
+        this.clock = clock;
+    }
+
+    @Override
+    public Future<?> start() {
+        return update(() -> store.merge(WindowSet.EMPTY, clock.wall())).onSuccess(loaded -> {
+            if (transport != null) {
+                replicator = new WindowReplicator(vertx, transport, store::set);
+                replicator.start(this::receive);
+            }
+            sync = new PollLoop(Timers.of(vertx), clock, SYNC_INTERVAL, tick -> sync());
+            sync.start(Duration.ZERO);
+        });
+    }
+
+    @Override
+    public Future<?> stop() {
+        if (sync != null) {
+            sync.stop();
+        }
+        return Future.succeededFuture();
+    }
+
+    /** Applies a configuration. In a fleet it must contain all clusters, not only those of this agent. */
+    public Future<Void> configure(AgentConfig config) {
+        return OnContext.run(context, () -> {
+            List<Window> windows = new ArrayList<>();
+            config.maintenance().forEach(scope -> windows.add(Window.configured(windows.size() + 1, scope)));
+            Map<String, Set<String>> members = new HashMap<>();
+            for (ClusterConfig cluster : config.clusters()) {
+                members.put(
+                        cluster.name(),
+                        cluster.members().stream().map(MemberConfig::name).collect(Collectors.toUnmodifiableSet()));
+            }
+            settings = new Settings(windows, Map.copyOf(members), config.http().writeTokenFile());
+            return apply();
+        });
+    }
+
+    public MaintenanceSchedule schedule() {
+        return schedule;
+    }
+
+    /** The file with the token that authorizes changes; null if they are disabled. */
+    public @Nullable Path tokenFile() {
+        return settings.tokenFile();
+    }
+
+    /** Validates, persists, applies and replicates a window. Fails with a {@link MaintenanceException}. */
+    public Future<Added> add(JsonObject request) {
+        return OnContext.run(context, () -> {
+            Window window = new WindowRequest(request).toWindow(settings.members(), clock.wall());
+            return change(() -> {
+                        store.add(window, clock.wall());
+                        logger.atInfo()
+                                .addKeyValue("window", window.toJson().encode())
+                                .log("maintenance_added");
+                    })
+                    .map(unconfirmed -> new Added(window, unconfirmed));
+        });
+    }
+
+    /** Ends a window, and returns the number of other agents that have not confirmed it. Fails with a {@link MaintenanceException}. */
+    public Future<Integer> end(String id) {
+        if (settings.windows().stream().anyMatch(window -> window.id().equals(id))) {
+            return Future.failedFuture(new MaintenanceException(
+                    Kind.CONFLICT,
+                    "the window is defined in the configuration file",
+                    "remove it there and reload the agent"));
+        }
+        return OnContext.run(
+                context,
+                () -> change(() -> {
+                    store.end(id, clock.wall());
+                    logger.atInfo().addKeyValue("id", id).log("maintenance_ended");
+                }));
+    }
+
+    private Future<Integer> change(Runnable change) {
+        return update(Executors.callable(change))
+                .compose(done -> replicator == null ? Future.succeededFuture(0) : replicator.push());
+    }
+
+    private Future<?> receive(Buffer encoded) {
+        return update(() -> store.merge(WindowCodec.decode(encoded).set(), clock.wall()))
+                .expecting(persisted -> persisted);
+    }
+
+    /** Drops expired entries and retries failed writes. */
+    private Future<?> sync() {
+        if (replicator != null) {
+            replicator.announce();
+        }
+        boolean idle = store.set().size() == 0 && store.problems().isEmpty();
+        return idle ? Future.succeededFuture() : update(() -> store.merge(WindowSet.EMPTY, clock.wall()));
+    }
+
+    /** Runs store operations in order on a worker. A failed one may have changed the windows too. */
+    private <T> Future<T> update(Callable<T> operation) {
+        if (queuedUpdates >= MAX_QUEUED_UPDATES) {
+            return Future.failedFuture(
+                    new MaintenanceException(Kind.UNAVAILABLE, "too many concurrent changes", "try again in a second"));
+        }
+        queuedUpdates++;
+        return context.executeBlocking(operation).eventually(() -> {
+            queuedUpdates--;
+            return apply();
+        });
+    }
+
+    private Future<Void> apply() {
+        List<String> problems = store.problems();
+        if (!problems.equals(schedule.problems())) {
+            problems.forEach(
+                    problem -> logger.atError().addKeyValue("error", problem).log("maintenance_storage_failed"));
+        }
+        List<Window> windows = Stream.concat(
+                        settings.windows().stream(),
+                        store.set().windows().values().stream()
+                                .sorted(Comparator.comparing(
+                                        window -> window.scope().until())))
+                .toList();
+        schedule = new MaintenanceSchedule(windows, settings.members(), problems);
+        return listener.apply(schedule);
+    }
+}

@@ -1,0 +1,92 @@
+package io.quorumwatch.maintenance;
+
+import io.quorumwatch.disk.DirectoryLock;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** Stores windows in the journal directory. It never overwrites content that it could not read without keeping a copy. All I/O blocks. */
+final class WindowFile {
+
+    static final String NAME = "maintenance.jsonl";
+
+    private static final String BACKUP_PREFIX = NAME + ".damaged-";
+    private static final long MAX_BYTES = 32L << 20;
+
+    private final Path directory;
+    private final Path file;
+
+    WindowFile(Path directory) {
+        this.directory = directory;
+        file = directory.resolve(NAME);
+    }
+
+    Path path() {
+        return file;
+    }
+
+    WindowCodec.Decoded read() throws IOException {
+        if (Files.notExists(file) || !Files.isDirectory(directory)) {
+            return new WindowCodec.Decoded(WindowSet.EMPTY, false);
+        }
+        if (Files.size(file) > MAX_BYTES) {
+            throw new IOException("the file is larger than " + MAX_BYTES + " bytes");
+        }
+        return WindowCodec.decode(Buffer.buffer(Files.readAllBytes(file)));
+    }
+
+    /** Merges the set into the file, repairs any damage, and returns the result once it is durable. */
+    WindowSet merge(WindowSet set, Instant now) throws IOException {
+        DirectoryLock lock = DirectoryLock.take(directory, "maintenance.lock");
+        try (lock) {
+            WindowCodec.Decoded stored = read();
+            if (stored.damaged()) {
+                // Named after the content, so that retries do not pile up copies.
+                byte[] content = Files.readAllBytes(file);
+                sync(Files.write(directory.resolve(BACKUP_PREFIX + UUID.nameUUIDFromBytes(content)), content));
+            }
+            WindowSet merged = set.merge(stored.set()).prune(now);
+            if (stored.damaged() || !merged.equals(stored.set())) {
+                Path next = directory.resolve(NAME + ".new");
+                sync(Files.write(next, WindowCodec.encode(merged).getBytes()));
+                Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+                syncDirectory();
+            }
+            return merged;
+        }
+    }
+
+    /** The copies of damaged files that the operator has not deleted yet. */
+    List<Path> backups() throws IOException {
+        List<Path> backups = new ArrayList<>();
+        if (Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, BACKUP_PREFIX + "*")) {
+                entries.forEach(backups::add);
+            }
+        }
+        return backups.stream().sorted().toList();
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+    }
+
+    private void syncDirectory() {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        } catch (IOException unsupported) {
+            // Not every file system can sync a directory, and the rename has already taken effect.
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.quorumwatch.maintenance;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The windows added through the API, as a two-phase set: merging is commutative and idempotent, and a tombstone always wins.
+ *
+ * @param windows by ID
+ * @param tombstones the scheduled end of each window that was ended early, by ID
+ */
+record WindowSet(Map<String, Window> windows, Map<String, Instant> tombstones) {
+
+    static final WindowSet EMPTY = new WindowSet(Map.of(), Map.of());
+
+    /** Entries outlive their scheduled end, to allow for clock skew and so that incidents can name maintenance that overran. */
+    static final Duration RETENTION = Duration.ofHours(1);
+
+    WindowSet {
+        Map<String, Window> live = new TreeMap<>(windows);
+        live.keySet().removeAll(tombstones.keySet());
+        windows = Collections.unmodifiableMap(live);
+        tombstones = Collections.unmodifiableMap(new TreeMap<>(tombstones));
+    }
+
+    WindowSet add(Window window) {
+        return merge(new WindowSet(Map.of(window.id(), window), Map.of()));
+    }
+
+    WindowSet end(Window window) {
+        return merge(new WindowSet(Map.of(), Map.of(window.id(), window.scope().until())));
+    }
+
+    WindowSet merge(WindowSet other) {
+        Map<String, Window> added = new HashMap<>(other.windows);
+        added.putAll(windows);
+        Map<String, Instant> ended = new HashMap<>(other.tombstones);
+        ended.putAll(tombstones);
+        return new WindowSet(added, ended);
+    }
+
+    /** Drops old entries. A tombstone is no longer needed then, because every copy of its window has expired. */
+    WindowSet prune(Instant now) {
+        Instant cutoff = now.minus(RETENTION);
+        Map<String, Window> added = new HashMap<>(windows);
+        added.values().removeIf(window -> window.scope().isOver(cutoff));
+        Map<String, Instant> ended = new HashMap<>(tombstones);
+        ended.values().removeIf(until -> !until.isAfter(cutoff));
+        return new WindowSet(added, ended);
+    }
+
+    int size() {
+        return windows.size() + tombstones.size();
+    }
+
+    /** A short value that is equal for equal sets. */
+    String digest() {
+        return UUID.nameUUIDFromBytes((windows.keySet() + "/" + tombstones.keySet()).getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+}

@@ -1,0 +1,101 @@
+package io.quorumwatch.maintenance;
+
+import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.maintenance.MaintenanceException.Kind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The current windows and their file. The getters never block; all other methods do, and must be called one at a time. */
+final class WindowStore {
+
+    static final int MAX_WINDOWS = 500;
+
+    /** Includes tombstones. Only additions are limited: ending and replication must always succeed. */
+    private static final int MAX_ENTRIES = 10_000;
+
+    private final @Nullable WindowFile file;
+    private volatile WindowSet set = WindowSet.EMPTY;
+    private volatile List<String> problems = List.of();
+
+    WindowStore(@Nullable Path directory) {
+        file = directory == null ? null : new WindowFile(directory);
+    }
+
+    WindowSet set() {
+        return set;
+    }
+
+    List<String> problems() {
+        return problems;
+    }
+
+    /** Adds a window, unless it cannot be persisted. */
+    void add(Window window, Instant now) {
+        if (file == null) {
+            throw new MaintenanceException(
+                    Kind.CONFLICT, "this agent cannot persist maintenance windows", "set agent.journal-directory");
+        }
+        if (set.windows().size() >= MAX_WINDOWS || set.size() >= MAX_ENTRIES) {
+            throw new MaintenanceException(
+                    Kind.CONFLICT,
+                    "too many maintenance windows",
+                    "end windows or wait for them to expire; one window can cover several clusters");
+        }
+        try {
+            set = file.merge(set.add(window), now);
+        } catch (IOException failure) {
+            throw new MaintenanceException(
+                    Kind.UNAVAILABLE,
+                    "the window was not added: " + describe(file, failure),
+                    "check agent.journal-directory and retry");
+        }
+    }
+
+    /** Ends a window even if that cannot be persisted, so that a full disk does not keep alerts silenced. Idempotent. */
+    void end(String id, Instant now) {
+        Window window = set.windows().get(id);
+        if (window == null && !set.tombstones().containsKey(id)) {
+            throw new MaintenanceException(
+                    Kind.NOT_FOUND,
+                    "maintenance window not found",
+                    "list the windows with: quorumwatch maintenance list");
+        }
+        if (!merge(window == null ? set : set.end(window), now)) {
+            throw new MaintenanceException(
+                    Kind.UNAVAILABLE,
+                    "the window has ended, but a restart could restore it: " + String.join("; ", problems),
+                    "check agent.journal-directory; the agent keeps retrying");
+        }
+    }
+
+    /** Merges the set with memory and the file. Returns false if the file could not be updated. */
+    boolean merge(WindowSet other, Instant now) {
+        set = set.merge(other).prune(now);
+        if (file == null) {
+            return true;
+        }
+        try {
+            WindowCodec.Decoded stored = file.read();
+            set = set.merge(stored.set()).prune(now);
+            if (stored.damaged() || !set.equals(stored.set())) {
+                set = file.merge(set, now);
+            }
+            problems = file.backups().stream()
+                    .map(backup ->
+                            "the maintenance file was damaged, so windows may be missing; compare them with the copy in "
+                                    + backup + ", then delete it")
+                    .toList();
+            return true;
+        } catch (IOException failure) {
+            problems = List.of(describe(file, failure));
+            return false;
+        }
+    }
+
+    private static String describe(WindowFile file, IOException failure) {
+        return "cannot update " + file.path() + " (" + DiskTrouble.of(failure) + ")";
+    }
+}

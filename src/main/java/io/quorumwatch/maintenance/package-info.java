@@ -1,0 +1,5 @@
+/** Maintenance windows that are added at run time: validation, persistence and replication within a fleet. */
+@NullMarked
+package io.quorumwatch.maintenance;
+
+import org.jspecify.annotations.NullMarked;
