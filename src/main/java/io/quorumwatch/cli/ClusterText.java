@@ -41,7 +41,11 @@ final class ClusterText {
     private void line(JsonNode cluster) {
         JsonNode members = cluster.path("members");
         List<String> facts = new ArrayList<>();
-        facts.add(members.path("up").asInt() + " of " + members.path("total").asInt() + " members up");
+        facts.add(
+                cluster.path("stale").asBoolean()
+                        ? "no agent has current data"
+                        : members.path("up").asInt() + " of "
+                                + members.path("total").asInt() + " members up");
         List<String> leaders = new ArrayList<>();
         cluster.path("leaders").forEach(leader -> leaders.add(leader.asText()));
         if (!leaders.isEmpty()) {

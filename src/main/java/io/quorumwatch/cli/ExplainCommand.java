@@ -60,7 +60,13 @@ final class ExplainCommand implements Callable<Integer> {
             }
         }
         if (!found && wanted != null) {
-            throw CommandFailure.failed("no incident matches '" + wanted + "'; known incidents: " + known(incidents));
+            // In a fleet, an alert can carry an ID that another one has superseded.
+            AgentAddress.Reply superseding = agent.get("/api/v1/incidents/" + AgentAddress.encode(wanted));
+            if (!superseding.body().has("id")) {
+                throw CommandFailure.failed(
+                        "no incident matches '" + wanted + "'; known incidents: " + known(incidents));
+            }
+            print(superseding.body());
         } else if (!found && !format.isJson()) {
             console.out().println("No open incidents.");
         }

@@ -8,8 +8,6 @@ import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.config.DurationText;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +99,8 @@ final class SafeToRestartCommand implements Callable<Integer> {
     private Attempt request() {
         AgentAddress.Reply reply;
         try {
-            reply = agent.get("/api/v1/clusters/" + encode(cluster) + "/safe-to-restart?member=" + encode(member));
+            reply = agent.get("/api/v1/clusters/" + AgentAddress.encode(cluster) + "/safe-to-restart?member="
+                    + AgentAddress.encode(member));
         } catch (CommandFailure failure) {
             if (failure.exitCode() == ExitCode.USAGE) {
                 throw failure;
@@ -114,6 +113,9 @@ final class SafeToRestartCommand implements Callable<Integer> {
                     cluster + " " + member + ": " + body.path("error").asText("not found") + "; "
                             + body.path("remedy").asText("check the names and --url"));
         }
+        if (reply.status() == 503 && body.has("remedy")) {
+            return new Attempt(NO_ADVICE, reply.error(), null);
+        }
         if (reply.status() != 200 || !body.path("safe").isBoolean()) {
             return new Attempt(NO_ADVICE, "the response has no restart advice (HTTP " + reply.status() + ")", null);
         }
@@ -122,9 +124,5 @@ final class SafeToRestartCommand implements Callable<Integer> {
                 + body.path("reason").asText() + "). " + body.path("message").asText()
                 + (safe && body.path("leads").asBoolean() ? " It is the leader, so writes pause for an election." : "");
         return new Attempt(safe ? ExitCode.OK : ExitCode.FAILED, text.strip(), body);
-    }
-
-    private static String encode(String name) {
-        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.agent.BriefWatch;
@@ -67,7 +68,7 @@ final class StatusCommand implements Callable<Integer> {
     private AgentAddress agent = new AgentAddress();
 
     @Option(
-            names = "--config",
+            names = {"-c", "--config"},
             paramLabel = "FILE",
             description = "Monitor the configured clusters for a few seconds instead of querying an agent")
     private @Nullable Path file;
@@ -127,6 +128,7 @@ final class StatusCommand implements Callable<Integer> {
         JsonNode health;
         JsonNode incidents;
         JsonNode clusters;
+
         try {
             AgentAddress.Reply reply = asked.get("/health");
             health = reply.body();
@@ -139,18 +141,36 @@ final class StatusCommand implements Callable<Integer> {
             clusters = format.isJson()
                     ? MissingNode.getInstance()
                     : asked.get("/api/v1/clusters").body().path("clusters");
+
         } catch (CommandFailure unreachable) {
             if (unreachable.exitCode() == ExitCode.USAGE) {
                 throw unreachable;
             }
             return new Complaints(console).say(String.valueOf(unreachable.getMessage()), UNKNOWN);
         }
+        JsonNode maintenance = optional(asked, "/api/v1/maintenance");
         if (format.isJson()) {
+            if (!maintenance.path("windows").isEmpty()) {
+                ((ObjectNode) health).set("maintenance", maintenance.path("windows"));
+            }
             console.out().println(health);
         } else {
             text(TerminalText.escape(health), TerminalText.escape(incidents), TerminalText.escape(clusters));
+            MaintenanceText.lines(maintenance).forEach(line -> console.out().println("  MAINTENANCE  " + line));
+            FleetText.lines(optional(asked, "/api/v1/fleet"))
+                    .forEach(line -> console.out().println("  FLEET  " + line));
         }
         return console.out().checkError() ? UNKNOWN : code(health);
+    }
+
+    /** A failure must not change the exit code: a proxy may expose only some paths. */
+    private JsonNode optional(AgentAddress asked, String path) {
+        try {
+            return asked.get(path).body();
+        } catch (CommandFailure unavailable) {
+            console.err().println("Warning: cannot read " + path + ", so the output may be incomplete.");
+            return MissingNode.getInstance();
+        }
     }
 
     private void text(JsonNode health, JsonNode incidents, JsonNode clusters) {

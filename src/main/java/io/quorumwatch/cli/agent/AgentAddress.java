@@ -9,6 +9,7 @@ import io.quorumwatch.config.Urls;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -32,12 +34,13 @@ public final class AgentAddress {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final String DEFAULT = "http://127.0.0.1:9745";
+    private static final Pattern HOST_AND_PORT = Pattern.compile("[^/]*:\\d+(/[^@]*)?");
     private static final String OTHER = "set its address with --url http://HOST:PORT";
 
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "URL of the running agent. For basic authentication use"
+            description = "URL or HOST:PORT of the running agent. For basic authentication use"
                     + " http://USER:PASSWORD@HOST:PORT; default: " + DEFAULT)
     private @Nullable String url;
 
@@ -65,10 +68,8 @@ public final class AgentAddress {
      * @throws CommandFailure when no agent answers, or somebody who is none
      */
     public Reply get(String path) {
-        Base base = Base.of(url == null ? DEFAULT : url);
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base.shown + path))
-                .timeout(DEADLINE)
-                .header("Accept", "application/json");
+        Base base = base();
+        HttpRequest.Builder request = request(base, path);
         if (base.authorization != null) {
             request.header("Authorization", base.authorization);
         }
@@ -79,6 +80,41 @@ public final class AgentAddress {
                             ? base.shown + ": authentication required; use --url http://USER:PASSWORD@HOST:PORT"
                             : base.shown + ": invalid username or password");
         }
+        return reply(base, path, answer);
+    }
+
+    /** Like {@link #get}, for a request that is authorized by a bearer token. */
+    public Reply write(String method, String path, @Nullable JsonNode body, String token) {
+        Base base = base();
+        HttpRequest request = request(base, path)
+                .header("Authorization", "Bearer " + token)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : body.toString()))
+                .build();
+        return reply(base, path, send(request, base, authorities));
+    }
+
+    /** Encodes a path segment or query value. */
+    public static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Without a scheme, {@code --ca-file} implies HTTPS, so that credentials are not sent in plain text by mistake. */
+    private Base base() {
+        if (url != null && HOST_AND_PORT.matcher(url).matches()) {
+            return Base.of(
+                    (authorities == null ? "http://" : "https://") + (url.startsWith(":") ? "127.0.0.1" : "") + url);
+        }
+        return Base.of(url == null ? DEFAULT : url);
+    }
+
+    private static HttpRequest.Builder request(Base base, String path) {
+        return HttpRequest.newBuilder(URI.create(base.shown + path))
+                .timeout(DEADLINE)
+                .header("Accept", "application/json");
+    }
+
+    private static Reply reply(Base base, String path, HttpResponse<byte[]> answer) {
         try {
             JsonNode body = JSON.readTree(new String(answer.body(), StandardCharsets.UTF_8));
             if (body.isObject()) {
@@ -92,7 +128,7 @@ public final class AgentAddress {
 
     /** Somebody answers there who is no agent. */
     public CommandFailure noAgent(String path, int status) {
-        return noAgent(Base.of(url == null ? DEFAULT : url).shown, path, status);
+        return noAgent(base().shown, path, status);
     }
 
     private static CommandFailure noAgent(String shown, String path, int status) {
@@ -155,7 +191,11 @@ public final class AgentAddress {
             try {
                 URI uri = new URI(text);
                 boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-                if (http && uri.getHost() != null && uri.getRawQuery() == null && uri.getRawFragment() == null) {
+                if (http
+                        && uri.getHost() != null
+                        && uri.getPort() <= 65_535
+                        && uri.getRawQuery() == null
+                        && uri.getRawFragment() == null) {
                     String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
                     String path = uri.getRawPath().replaceAll("/+$", "");
                     return new Base(uri.getScheme() + "://" + uri.getHost() + port + path, UserInfo.authorization(uri));
@@ -171,5 +211,12 @@ public final class AgentAddress {
     }
 
     /** What an agent answered. */
-    public record Reply(int status, JsonNode body) {}
+    public record Reply(int status, JsonNode body) {
+
+        /** The error and remedy of a failed request. */
+        public String error() {
+            return body.path("error").asText("HTTP " + status) + "; "
+                    + body.path("remedy").asText("check --url");
+        }
+    }
 }

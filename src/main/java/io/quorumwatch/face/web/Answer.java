@@ -8,9 +8,11 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +89,12 @@ public record Answer(
     /** Sends the answer when it is there; the router says what happened when it fails. */
     static void whenThere(Future<Answer> answer, RoutingContext request) {
         answer.onSuccess(there -> there.to(request.request())).onFailure(request::fail);
+    }
+
+    /** Builds a response on a worker, because its size grows with the number of clusters. */
+    static void fromWorker(RoutingContext request, Supplier<JsonObject> body) {
+        boolean pretty = pretty(request);
+        whenThere(request.vertx().executeBlocking(() -> json(200, body.get().getMap(), pretty), false), request);
     }
 
     /** Sends it, without the body when only the head was asked for. */

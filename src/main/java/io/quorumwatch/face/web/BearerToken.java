@@ -1,6 +1,10 @@
 package io.quorumwatch.face.web;
 
+import io.quorumwatch.config.SecretText;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +14,19 @@ final class BearerToken {
 
     private static final String SCHEME = "Bearer ";
 
+    private static final long MAX_FILE_BYTES = 4096;
+
     private BearerToken() {}
+
+    /** Compares the token with a file, which is read every time so that it can be rotated. Fails if the file is unreadable. */
+    static Future<Boolean> matches(Vertx vertx, String token, Path file) {
+        return vertx.fileSystem()
+                .props(file.toString())
+                .compose(props -> props.size() > MAX_FILE_BYTES
+                        ? Future.failedFuture("too large")
+                        : vertx.fileSystem().readFile(file.toString()))
+                .map(content -> same(token, SecretText.of(content.getBytes())));
+    }
 
     /** The token of an {@code Authorization} header; null when it has none. */
     static @Nullable String of(@Nullable String header) {

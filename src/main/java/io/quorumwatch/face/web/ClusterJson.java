@@ -1,22 +1,20 @@
 package io.quorumwatch.face.web;
 
 import io.quorumwatch.bus.Figures;
-import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RoundFigures;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.desk.health.Aggregate;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.MemberSnapshot;
 import io.quorumwatch.desk.health.RestartAdvice;
 import io.quorumwatch.desk.health.RoundPoint;
+import io.quorumwatch.state.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,65 +24,24 @@ import org.jspecify.annotations.Nullable;
 /** The JSON of {@code /api/v1/clusters}: what the members and the judges said last, keys sorted, unknown figures null. */
 final class ClusterJson {
 
+    private static final List<String> TERMS =
+            List.of("cluster", "member", "members", "leader", "leaders", "follower", "link", "links", "index");
+
     private ClusterJson() {}
 
-    /** All clusters, each in a few figures. */
-    static Map<String, Object> all(Collection<ClusterSnapshot> clusters, HealthReport health, Instant now) {
-        Map<String, Object> json = new TreeMap<>();
-        json.put("status", health.status().word());
-        put(json, "generated_at", JsonForm.time(now));
-        json.put(
-                "clusters",
-                clusters.stream().map(cluster -> summary(cluster, health)).toList());
-        return json;
-    }
-
-    /** One cluster in a few figures. */
-    private static Map<String, Object> summary(ClusterSnapshot cluster, HealthReport health) {
-        Map<String, Object> findings = new TreeMap<>();
-        for (VerdictState state : List.of(VerdictState.FIRING, VerdictState.PENDING, VerdictState.UNKNOWN)) {
-            findings.put(
-                    state.word(),
-                    cluster.findings().stream()
-                            .filter(verdict -> verdict.state() == state)
-                            .count());
-        }
-        long up = cluster.members().values().stream().filter(MemberSnapshot::up).count();
-        Map<String, Object> json = new TreeMap<>();
-        json.put("name", cluster.name());
-        json.put("profile", cluster.profile());
-        json.put("critical", cluster.critical());
-        json.put(
-                "status",
-                Aggregate.of(Aggregate.partOf(health, cluster.name()), health.generatedAt(), Map.of())
-                        .status()
-                        .word());
-        json.put("looked", cluster.looked());
-        json.put("leaders", cluster.leaders());
-        json.put("members", new TreeMap<>(Map.of("total", cluster.members().size(), "up", up)));
-        json.put("findings", findings);
-        json.put("votes", cluster.votes());
-        json.put("quorum_lost", quorumLost(cluster));
-        put(json, "failure_tolerance", cluster.figure(Condition.QUORUM_MARGIN, Figures.FAILURE_TOLERANCE));
-        return json;
-    }
-
-    /** Also while it has not lasted long enough to page: no more than nobody may fail is said of a majority that is there. */
-    private static boolean quorumLost(ClusterSnapshot cluster) {
-        return cluster.findings().stream()
-                .anyMatch(verdict -> verdict.condition().equals(Condition.QUORUM_LOST.key())
-                        && verdict.state() != VerdictState.UNKNOWN);
-    }
-
     /** One cluster with everything that is known about it. */
-    static Map<String, Object> whole(ClusterSnapshot cluster, HealthReport health) {
-        Map<String, Object> json = summary(cluster, health);
+    static Map<String, Object> whole(ClusterSnapshot cluster, Map<String, Object> overviewEntry) {
+        Map<String, Object> json = new TreeMap<>(overviewEntry);
+        WatchPlan plan = cluster.state().plan();
+        Map<String, Object> terms = new TreeMap<>();
+        TERMS.forEach(term -> terms.put(term, plan.catalogue().term(term)));
+        json.put("terms", terms);
         Map<String, Object> links = new TreeMap<>();
         Map<String, Object> lag = new TreeMap<>();
         List<Object> members = new ArrayList<>();
         Map<String, Verdict> lagging = ofLagByMember(cluster);
         for (MemberSnapshot member : cluster.members().values()) {
-            members.add(member(member));
+            members.add(member(member, cluster.state().member(member.name())));
             if (!member.up()) {
                 // What it said last is told with its time; that it still holds nobody knows.
                 continue;
@@ -107,7 +64,11 @@ final class ClusterJson {
         json.put("links", links);
         json.put("lag", lag);
         json.put("rounds", rounds(cluster));
-        json.put("findings", cluster.findings().stream().map(JsonForm::of).toList());
+        json.put(
+                "findings",
+                cluster.findings().stream()
+                        .map(verdict -> finding(verdict, plan))
+                        .toList());
         json.put("blind_spots", cluster.blindSpots());
         return json;
     }
@@ -134,12 +95,20 @@ final class ClusterJson {
         return json;
     }
 
-    private static Map<String, Object> member(MemberSnapshot member) {
+    private static Map<String, Object> finding(Verdict verdict, WatchPlan plan) {
+        Map<String, Object> json = new TreeMap<>(JsonForm.of(verdict));
+        json.put("summary", plan.text().summary(verdict.condition(), verdict.subject()));
+        return json;
+    }
+
+    private static Map<String, Object> member(MemberSnapshot member, @Nullable ObservedMember observed) {
         MemberReading last = member.last();
         MemberReading seen = member.lastSeen();
         Map<String, Object> json = new TreeMap<>();
         json.put("name", member.name());
         json.put("role", member.role());
+        json.put("in_group", member.inCommittee());
+        put(json, "address", observed == null ? null : observed.config().displayUrl());
         json.put("state", member.state().word());
         json.put("up", member.up());
         put(json, "asked_at", last == null ? null : JsonForm.time(last.askedAt()));

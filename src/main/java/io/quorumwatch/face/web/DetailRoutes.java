@@ -4,47 +4,23 @@ import io.quorumwatch.bus.ChainProgress;
 import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.bus.MessageReport;
 import io.quorumwatch.desk.health.ClusterSnapshot;
-import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.vertx.core.MultiMap;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** Lists a cluster's cross-chain messages with the progress of each chain, and the components that its nodes report. */
-final class DetailRoutes implements Routes {
+final class DetailRoutes {
 
     private final DetailBoard board;
-    private final ClusterSnapshots snapshots;
 
-    DetailRoutes(DetailBoard board, ClusterSnapshots snapshots) {
+    DetailRoutes(DetailBoard board) {
         this.board = board;
-        this.snapshots = snapshots;
     }
 
-    @Override
-    public void mount(Router router) {
-        Routes.read(router, "/api/v1/clusters/:cluster/messages", request -> respond(request, this::messages));
-        Routes.read(router, "/api/v1/clusters/:cluster/components", request -> respond(request, this::components));
-    }
-
-    /** A cluster can have tens of thousands of messages, so responses are built on a worker, one at a time. */
-    private void respond(RoutingContext request, BiFunction<ClusterSnapshot, MultiMap, Answer> handler) {
-        ClusterSnapshot cluster = snapshots.cluster(request.pathParam("cluster"));
-        MultiMap parameters = request.queryParams();
-        if (cluster == null) {
-            Answer.refusal(404, "unknown cluster", "GET /api/v1/clusters lists the clusters")
-                    .to(request.request());
-        } else {
-            Answer.whenThere(request.vertx().executeBlocking(() -> handler.apply(cluster, parameters)), request);
-        }
-    }
-
-    private Answer messages(ClusterSnapshot cluster, MultiMap parameters) {
+    Answer messages(ClusterSnapshot cluster, MultiMap parameters) {
         MessageQuery query;
         try {
             query = MessageQuery.parse(parameters, cluster.members().keySet());
@@ -68,7 +44,7 @@ final class DetailRoutes implements Routes {
         return Answer.json(200, body.getMap(), parameters.contains("pretty"));
     }
 
-    private Answer components(ClusterSnapshot cluster, MultiMap parameters) {
+    Answer components(ClusterSnapshot cluster, MultiMap parameters) {
         List<Object> components = new ArrayList<>();
         board.members(cluster.name())
                 .forEach((member, details) -> details.components()

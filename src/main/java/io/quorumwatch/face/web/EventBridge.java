@@ -5,6 +5,7 @@ import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Origin;
 import io.quorumwatch.desk.health.HealthSnapshot;
+import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -17,6 +18,7 @@ import io.vertx.ext.web.handler.sockjs.BridgeEvent;
 import io.vertx.ext.web.handler.sockjs.SockJSBridgeOptions;
 import io.vertx.ext.web.handler.sockjs.SockJSHandler;
 import io.vertx.ext.web.handler.sockjs.SockJSHandlerOptions;
+import io.vertx.ext.web.handler.sockjs.SockJSSocket;
 import java.time.Duration;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -49,14 +51,17 @@ final class EventBridge implements Routes {
     private final OpenSockets sockets;
     private final HealthSnapshot health;
     private final Subscriptions subscriptions;
+    private final @Nullable BridgeRelay relay;
     private @Nullable Object lastBody;
     private @Nullable JsonObject lastJson;
 
-    EventBridge(Vertx vertx, WebLimits limits, OpenSockets sockets, HealthSnapshot health) {
-        this.health = health;
+    EventBridge(Vertx vertx, WebLimits limits, OpenSockets sockets, WebSources sources, AgentClock clock) {
+        health = sources.health();
         this.vertx = vertx;
         this.sockets = sockets;
         subscriptions = new Subscriptions(limits);
+        FleetSources fleet = sources.fleet();
+        relay = fleet == null ? null : new BridgeRelay(vertx, fleet, this::writable, clock);
     }
 
     @Override
@@ -93,6 +98,9 @@ final class EventBridge implements Routes {
     }
 
     private void decide(BridgeEvent event) {
+        if (relay != null) {
+            relay.track(event);
+        }
         event.tryComplete(allowed(event));
     }
 
@@ -131,7 +139,7 @@ final class EventBridge implements Routes {
         }
     }
 
-    private static String addressOf(BridgeEvent event) {
+    static String addressOf(BridgeEvent event) {
         String address = event.getRawMessage().getString("address");
         return address == null ? "" : address;
     }
@@ -141,7 +149,13 @@ final class EventBridge implements Routes {
         if (!(envelope.getValue("body") instanceof BusMessage body) || Origin.isRemote(vertx, envelope)) {
             return false;
         }
-        OpenSocket socket = sockets.of(event.socket().routingContext().request().connection());
+        envelope.put("body", json(body));
+        return writable(event.socket());
+    }
+
+    /** Disconnects the subscriber if it is too far behind. */
+    private boolean writable(SockJSSocket subscriber) {
+        OpenSocket socket = sockets.of(subscriber.routingContext().request().connection());
         if (socket == null) {
             return false;
         }
@@ -149,7 +163,6 @@ final class EventBridge implements Routes {
             socket.cutOff();
             return false;
         }
-        envelope.put("body", json(body));
         return true;
     }
 

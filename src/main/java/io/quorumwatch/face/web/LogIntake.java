@@ -35,7 +35,9 @@ public interface LogIntake {
         /** It is larger than allowed, as sent or unpacked, and is given up. */
         TOO_LARGE,
         /** It is not the gzip data that was announced, and is given up. */
-        NOT_GZIP
+        NOT_GZIP,
+        /** No agent that watches the cluster accepted the lines. */
+        UNAVAILABLE
     }
 
     /** One body, which comes in pieces. Used from the face's event loop only. */

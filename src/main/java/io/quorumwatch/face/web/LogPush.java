@@ -38,6 +38,7 @@ final class LogPush {
     private final Alarm deadline;
     private boolean full;
     private long fullSinceNanos;
+    private long acceptedWhenFull;
     private boolean ended;
     private boolean answered;
 
@@ -93,16 +94,26 @@ final class LogPush {
                     request.resume();
                 }
             }
+            case UNAVAILABLE -> unavailable();
             case FULL -> waitForRoom();
             case TOO_LARGE -> refuse(413, "the body is too large", "send at most 8 MiB (64 MiB uncompressed)");
             case NOT_GZIP -> refuse(400, "invalid gzip data", "compress the body with gzip or omit Content-Encoding");
         }
     }
 
+    private void unavailable() {
+        request.response().putHeader(HttpHeaders.RETRY_AFTER, "1");
+        refuse(
+                503,
+                "no agent that watches this cluster is available",
+                "wait one second and resend the lines that were not accepted");
+    }
+
     private void waitForRoom() {
         long now = clock.nanos();
-        if (!full) {
+        if (!full || body.accepted() > acceptedWhenFull) {
             full = true;
+            acceptedWhenFull = body.accepted();
             fullSinceNanos = now;
         }
         if (now - fullSinceNanos < PATIENCE.toNanos()) {

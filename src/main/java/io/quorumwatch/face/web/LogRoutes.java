@@ -1,8 +1,6 @@
 package io.quorumwatch.face.web;
 
-import io.quorumwatch.config.SecretText;
 import io.quorumwatch.time.AgentClock;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -10,6 +8,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +23,6 @@ final class LogRoutes implements Routes {
 
     /** So many senders are served at once; each holds a piece of its body. */
     static final int MOST_PUSHES = 64;
-
-    private static final long MOST_TOKEN_BYTES = 4096;
 
     /** The last is what curl and many libraries say of any body when nobody tells them better. */
     private static final Set<String> TYPES = Set.of(
@@ -95,17 +92,11 @@ final class LogRoutes implements Routes {
             refusals.send(request, refused == null ? UNKNOWN : refused);
             return;
         }
-        String file = String.valueOf(log.tokenFile());
-        vertx.fileSystem()
-                .props(file)
-                .compose(props -> props.size() > MOST_TOKEN_BYTES
-                        ? Future.failedFuture("too large")
-                        : vertx.fileSystem().readFile(file))
+        BearerToken.matches(vertx, token, Objects.requireNonNull(log.tokenFile()))
                 .onComplete(read -> {
                     if (read.failed()) {
                         refusals.send(request, NO_SECRET);
-                    } else if (!BearerToken.same(
-                            token, SecretText.of(read.result().getBytes()))) {
+                    } else if (!read.result()) {
                         refusals.send(request, WRONG_TOKEN);
                     } else {
                         admit(request, log);

@@ -9,8 +9,8 @@ import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
-import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,15 +27,17 @@ final class RestartRoute {
 
     private static final int MAX_RETRIES = 4;
 
+    private final Vertx vertx;
     private final ClusterSnapshots snapshots;
     private final AgentClock clock;
 
-    RestartRoute(ClusterSnapshots snapshots, AgentClock clock) {
+    RestartRoute(Vertx vertx, ClusterSnapshots snapshots, AgentClock clock) {
+        this.vertx = vertx;
         this.snapshots = snapshots;
         this.clock = clock;
     }
 
-    Future<Answer> respond(RoutingContext request) {
+    Future<Answer> respond(ClusterRequest request) {
         Instant requestedAt = clock.wall();
         return validated(request, (cluster, member) -> {
             if (cluster.votes() == 0) {
@@ -44,8 +46,7 @@ final class RestartRoute {
             DeliveryOptions options =
                     new DeliveryOptions().setLocalOnly(true).setSendTimeout(REFRESH_TIMEOUT.toMillis());
             // After a failed refresh, the advice names the members whose results are stale.
-            return request.vertx()
-                    .eventBus()
+            return vertx.eventBus()
                     .request(Addresses.refresh(cluster.name()), null, options)
                     .compose(
                             refreshed -> adviseLater(request, requestedAt, MAX_RETRIES),
@@ -53,13 +54,13 @@ final class RestartRoute {
         });
     }
 
-    private Future<Answer> adviseLater(RoutingContext request, Instant requestedAt, int retries) {
+    private Future<Answer> adviseLater(ClusterRequest request, Instant requestedAt, int retries) {
         Promise<Void> delay = Promise.promise();
-        new Alarm(Timers.of(request.vertx()), clock, delay::complete).setIn(SNAPSHOT_DELAY);
+        new Alarm(Timers.of(vertx), clock, delay::complete).setIn(SNAPSHOT_DELAY);
         return delay.future().compose(elapsed -> advise(request, requestedAt, retries));
     }
 
-    private Future<Answer> advise(RoutingContext request, Instant requestedAt, int retries) {
+    private Future<Answer> advise(ClusterRequest request, Instant requestedAt, int retries) {
         // A reload may have removed the cluster or the member in the meantime.
         return validated(request, (cluster, member) -> {
             Instant now = clock.wall();
@@ -67,17 +68,17 @@ final class RestartRoute {
             return advice.reason() == RestartAdvice.Reason.STALE && retries > 0
                     ? adviseLater(request, requestedAt, retries - 1)
                     : Future.succeededFuture(
-                            Answer.json(200, ClusterJson.advice(cluster, member, advice, now), Answer.pretty(request)));
+                            Answer.json(200, ClusterJson.advice(cluster, member, advice, now), request.pretty()));
         });
     }
 
     private Future<Answer> validated(
-            RoutingContext request, BiFunction<ClusterSnapshot, String, Future<Answer>> handler) {
-        ClusterSnapshot cluster = snapshots.cluster(request.pathParam("cluster"));
+            ClusterRequest request, BiFunction<ClusterSnapshot, String, Future<Answer>> handler) {
+        ClusterSnapshot cluster = snapshots.cluster(request.cluster());
         if (cluster == null) {
             return Future.succeededFuture(ClusterRoutes.unknownCluster());
         }
-        List<String> members = request.queryParam("member");
+        List<String> members = request.query().getAll("member");
         if (members.size() != 1 || members.get(0).isEmpty()) {
             return Future.succeededFuture(Answer.refusal(
                     400,

@@ -2,6 +2,7 @@ package io.quorumwatch.face.web;
 
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.util.Locale;
@@ -15,13 +16,17 @@ final class SameOrigin implements Handler<RoutingContext> {
 
     @Override
     public void handle(RoutingContext request) {
-        String origin = request.request().getHeader(HttpHeaders.ORIGIN);
-        if (origin == null || authority(origin).equals(host(request.request().getHeader(HttpHeaders.HOST)))) {
+        if (allows(request.request())) {
             request.next();
         } else {
             Answer.refusal(403, "cross-origin subscriptions are not allowed", "connect from the agent's own origin")
                     .to(request.request());
         }
+    }
+
+    static boolean allows(HttpServerRequest request) {
+        String origin = request.getHeader(HttpHeaders.ORIGIN);
+        return origin == null || authority(origin).equals(host(request.getHeader(HttpHeaders.HOST)));
     }
 
     private static String authority(String origin) {

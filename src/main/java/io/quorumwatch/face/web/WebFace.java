@@ -151,7 +151,7 @@ public final class WebFace extends VerticleBase {
     private Router router(HealthPages pages) {
         Router router = Router.router(vertx);
         Refusals.mount(router);
-        EventBridge bridge = new EventBridge(vertx, settings.limits(), sockets, sources.health());
+        EventBridge bridge = new EventBridge(vertx, settings.limits(), sockets, sources, clock);
         routes(vertx, new HealthRoutes(pages), probes, bridge, sources, clock).forEach(routes -> routes.mount(router));
         sources.more().forEach(routes -> routes.mount(router));
         return router;
@@ -169,9 +169,11 @@ public final class WebFace extends VerticleBase {
                 health,
                 probes,
                 router -> Routes.read(router, "/metrics", sources.metrics()),
-                new ClusterRoutes(sources.clusters(), sources.health(), clock),
-                new IncidentRoutes(sources.incidents(), sources.clusters()),
-                new DetailRoutes(sources.details(), sources.clusters()),
+                new ClusterRoutes(vertx, sources, clock),
+                new IncidentRoutes(sources),
+                new StatusHistoryRoute(sources.history(), clock),
+                new FleetRoute(sources, clock),
+                new MaintenanceRoutes(sources.maintenance(), clock),
                 new LogRoutes(vertx, clock, sources.logs()),
                 bridge,
                 new OpenApiRoute(),

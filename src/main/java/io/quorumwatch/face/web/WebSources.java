@@ -3,10 +3,15 @@ package io.quorumwatch.face.web;
 import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.quorumwatch.desk.health.HealthSnapshot;
+import io.quorumwatch.desk.history.History;
 import io.quorumwatch.desk.incident.IncidentBoard;
+import io.quorumwatch.maintenance.MaintenanceManager;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the face shows.
@@ -17,6 +22,7 @@ import java.util.List;
  * @param metrics answers {@code /metrics}
  * @param logs takes in logs that are pushed
  * @param more paths of others, such as the faults of a demo
+ * @param fleet null unless the agent is part of a fleet
  */
 public record WebSources(
         HealthSnapshot health,
@@ -25,7 +31,32 @@ public record WebSources(
         Handler<RoutingContext> metrics,
         LogIntake logs,
         List<Routes> more,
-        DetailBoard details) {
+        DetailBoard details,
+        History history,
+        MaintenanceManager maintenance,
+        @Nullable FleetSources fleet) {
+
+    /** Without history, maintenance windows or a fleet. */
+    public WebSources(
+            HealthSnapshot health,
+            ClusterSnapshots clusters,
+            IncidentBoard incidents,
+            Handler<RoutingContext> metrics,
+            LogIntake logs,
+            List<Routes> more,
+            DetailBoard details) {
+        this(
+                health,
+                clusters,
+                incidents,
+                metrics,
+                logs,
+                more,
+                details,
+                new History(),
+                new MaintenanceManager(null, null, schedule -> Future.succeededFuture(), new SystemClock()),
+                null);
+    }
 
     /** Without member details. */
     public WebSources(

@@ -7,10 +7,13 @@ info:
     Responses are served from snapshots. Only restart advice can trigger requests to members.
 
     Every GET endpoint also supports HEAD. Responses are not cacheable, and cross-origin access is not allowed. Request bodies are
-    rejected with 413, except for log push. Add `?pretty` for indented JSON. Timestamps are RFC 3339 in UTC. Errors use the
-    `Refusal` schema.
+    rejected with 413, except for log push and maintenance. Add `?pretty` for indented JSON. Timestamps are RFC 3339 in UTC.
+    Errors use the `Refusal` schema.
 
-    If the web configuration defines users, every endpoint requires basic authentication, except log push, which uses a bearer token.
+    If the web configuration defines users, every endpoint requires basic authentication, except log push and maintenance
+    writes, which use bearer tokens.
+
+    In a fleet any agent responds for all clusters. Only `/livez`, `/readyz`, `/metrics` and readings on the event bus are local.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 security:
   - {}
@@ -18,6 +21,7 @@ security:
 tags:
   - {name: probes, description: "Endpoints for load balancers, orchestrators and Prometheus."}
   - {name: clusters, description: Cluster state and incidents.}
+  - {name: maintenance, description: Maintenance windows.}
   - {name: logs, description: Log ingestion.}
   - {name: subscribers, description: Live events.}
   - {name: people, description: Web UI.}
@@ -129,6 +133,7 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Cluster"}
         "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/NoOwner"}
   /api/v1/clusters/{cluster}/messages:
     get:
       tags: [clusters]
@@ -160,6 +165,7 @@ paths:
                   messages: {type: array, items: {$ref: "#/components/schemas/CrossChainMessage"}}
         "400": {$ref: "#/components/responses/Refusal"}
         "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/NoOwner"}
   /api/v1/clusters/{cluster}/components:
     get:
       tags: [clusters]
@@ -187,6 +193,7 @@ paths:
                         status: {enum: [ready, affected, not_ready, shutting_down, shut_down, panicked, unknown]}
                         cursors: {type: object, additionalProperties: {type: integer}}
         "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/NoOwner"}
   /api/v1/clusters/{cluster}/rounds:
     get:
       tags: [clusters]
@@ -214,6 +221,7 @@ paths:
                         interval_seconds: {type: number, description: Mean time between rounds.}
                         participants: {type: [integer, "null"], description: Lowest participant count in the bucket.}
         "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/NoOwner"}
   /api/v1/clusters/{cluster}/safe-to-restart:
     get:
       tags: [clusters]
@@ -236,6 +244,73 @@ paths:
               schema: {$ref: "#/components/schemas/RestartAdvice"}
         "400": {$ref: "#/components/responses/Refusal"}
         "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/NoOwner"}
+  /api/v1/history:
+    get:
+      tags: [clusters]
+      summary: Status of every cluster over the last 24 hours
+      parameters:
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200":
+          description: 96 intervals per cluster, oldest first. The last one is in progress.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [from, step_seconds, clusters]
+                properties:
+                  from: {type: string, format: date-time}
+                  step_seconds: {type: integer}
+                  clusters:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        name: {type: string}
+                        intervals:
+                          type: string
+                          description: "The worst status of each interval: n not ready, a affected, r ready, p ready but partly unobserved, u unobserved."
+                        ready_seconds: {type: integer}
+                        affected_seconds: {type: integer}
+                        not_ready_seconds: {type: integer}
+  /api/v1/clusters/{cluster}/charts:
+    get:
+      tags: [clusters]
+      summary: The charts of the cluster's profile for the last hour
+      parameters:
+        - {$ref: "#/components/parameters/cluster"}
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200":
+          description: One value per step, oldest first; null where nothing was observed.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [cluster, from, step_seconds, charts]
+                properties:
+                  cluster: {type: string}
+                  from: {type: string, format: date-time}
+                  step_seconds: {type: integer}
+                  charts:
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        key: {type: string}
+                        title: {type: string}
+                        unit: {type: string, enum: [number, seconds, bytes]}
+                        omitted: {type: integer, description: Series beyond the eight with the highest peaks.}
+                        series:
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name: {type: string, description: A member or the cluster.}
+                              values: {type: array, items: {type: [number, "null"]}}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/NoOwner"}
   /api/v1/incidents:
     get:
       tags: [clusters]
@@ -257,6 +332,7 @@ paths:
     get:
       tags: [clusters]
       summary: One incident
+      description: Open or recently resolved. In a fleet, a superseded ID returns the incident that replaced it.
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}
         - {$ref: "#/components/parameters/pretty"}
@@ -293,6 +369,89 @@ paths:
                         conditions: {type: array, items: {type: string}}
                         reason: {type: string, description: What is missing.}
                         remedy: {type: string, description: How to supply the missing input.}
+  /api/v1/fleet:
+    get:
+      tags: [clusters]
+      summary: Agents, assignments and disagreements
+      parameters: [{$ref: "#/components/parameters/pretty"}]
+      responses:
+        "200":
+          description: The fleet as this agent sees it. Without a fleet, this agent alone.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Fleet"}
+  /api/v1/maintenance:
+    get:
+      tags: [maintenance]
+      summary: Active and scheduled maintenance windows
+      parameters: [{$ref: "#/components/parameters/pretty"}]
+      responses:
+        "200":
+          description: Configured windows, then the others by their end.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [windows, writable, problems]
+                properties:
+                  windows: {type: array, items: {$ref: "#/components/schemas/Window"}}
+                  writable: {type: boolean, description: Whether http.write-token-file is set.}
+                  problems: {type: array, items: {type: string}, description: Storage faults.}
+    post:
+      tags: [maintenance]
+      summary: Add a maintenance window
+      security: [{writeToken: []}]
+      requestBody:
+        required: true
+        description: At most 4 KiB. Requires either `clusters` or `all_clusters`, and either `for` or `until`.
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                clusters: {type: array, items: {type: string}}
+                all_clusters: {type: boolean}
+                members: {type: array, items: {type: string}, description: All by default.}
+                from: {type: string, format: date-time, description: Now by default; at most 90 days ahead.}
+                for: {type: string, description: A duration such as 2h; at most 30d.}
+                until: {type: string, format: date-time}
+                outage: {type: boolean, description: Also silence cluster-wide failures.}
+                reason: {type: string, maxLength: 200}
+                author: {type: string, maxLength: 200}
+      responses:
+        "201":
+          description: The window is persisted and applied.
+          content:
+            application/json:
+              schema:
+                allOf: [{$ref: "#/components/schemas/Window"}, {$ref: "#/components/schemas/WindowChange"}]
+        "400": {$ref: "#/components/responses/Refusal"}
+        "401": {$ref: "#/components/responses/Refusal"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "409": {$ref: "#/components/responses/Refusal"}
+        "413": {$ref: "#/components/responses/Refusal"}
+        "415": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
+  /api/v1/maintenance/{id}:
+    delete:
+      tags: [maintenance]
+      summary: End a maintenance window
+      description: Can be repeated. A configured window cannot be ended and returns 409.
+      security: [{writeToken: []}]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        "200":
+          description: The end is persisted and applied.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/WindowChange"}
+        "401": {$ref: "#/components/responses/Refusal"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "409": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
   /eventbus/*:
     get:
       tags: [subscribers]
@@ -381,6 +540,7 @@ paths:
 components:
   securitySchemes:
     token: {type: http, scheme: bearer, description: The token of the member's log.}
+    writeToken: {type: http, scheme: bearer, description: The token in http.write-token-file.}
     basic: {type: http, scheme: basic}
   parameters:
     cluster:
@@ -426,12 +586,104 @@ components:
               status: {enum: [ready, not_ready, shutting_down]}
               missing: {type: array, items: {type: string}, description: Startup steps that are still pending.}
               given_up: {type: array, items: {type: string}, description: "Targets whose first scrape failed, with the reason."}
+    NoOwner:
+      description: No agent of the fleet that watches the cluster is available. Its state is unknown.
+      content:
+        application/json:
+          schema: {$ref: "#/components/schemas/Refusal"}
     Refusal:
       description: The request failed.
       content:
         application/json:
           schema: {$ref: "#/components/schemas/Refusal"}
   schemas:
+    Window:
+      type: object
+      required: [id, source, state, clusters, members, from, until, outage, reason, author]
+      properties:
+        id: {type: string}
+        source: {enum: [api, config]}
+        state: {enum: [active, scheduled]}
+        clusters: {type: array, items: {type: string}, description: Empty means all.}
+        members: {type: array, items: {type: string}, description: Empty means all.}
+        from: {type: [string, "null"], format: date-time}
+        until: {type: string, format: date-time}
+        outage: {type: boolean}
+        reason: {type: [string, "null"]}
+        author: {type: [string, "null"]}
+    WindowChange:
+      type: object
+      required: [id, state, unconfirmed_agents]
+      properties:
+        id: {type: string}
+        state: {enum: [active, scheduled, ended]}
+        unconfirmed_agents: {type: integer, description: Agents that missed the change. They receive it when they reconnect.}
+    Fleet:
+      type: object
+      required: [enabled, agent, agents, assignments, disagreements, cut_off, differing_configurations, problems]
+      properties:
+        enabled: {type: boolean}
+        agent: {type: string, description: The responding agent.}
+        joining: {type: boolean, description: Whether it is synchronizing after a start or a pause.}
+        joined: {type: boolean, description: False while it is joining or reaches none of its peers.}
+        replicas: {type: integer}
+        expected_agents: {type: integer}
+        agents:
+          type: array
+          description: Agents whose state has expired are omitted.
+          items:
+            type: object
+            properties:
+              id: {type: string}
+              self: {type: boolean}
+              state: {enum: [live, leaving]}
+              version: {type: string}
+              last_seen_at: {type: string, format: date-time}
+              clusters: {type: integer, description: Number of assigned clusters.}
+              config_differs: {type: boolean}
+              config_differences: {type: array, items: {type: string}, description: Keys that differ from the responding agent's.}
+        assignments:
+          type: array
+          items:
+            type: object
+            properties:
+              cluster: {type: string}
+              agents: {type: array, items: {type: string}, description: The assigned agents.}
+              notifier: {type: string, description: The agent that notifies first.}
+              watchers:
+                type: array
+                description: The agents that watch it now, starting with the one whose health is shown.
+                items:
+                  type: object
+                  properties:
+                    agent: {type: string}
+                    ready: {type: boolean}
+                    cut_off: {type: boolean}
+                    status: {$ref: "#/components/schemas/Status"}
+        disagreements:
+          type: array
+          items:
+            type: object
+            properties:
+              cluster: {type: string}
+              statuses: {type: object, additionalProperties: {$ref: "#/components/schemas/Status"}, description: By agent.}
+        cut_off:
+          type: array
+          description: Agents that cannot reach members that another agent can.
+          items: {type: object, properties: {agent: {type: string}, cluster: {type: string}}}
+        differing_configurations: {type: array, items: {type: string}, description: Agent IDs.}
+        problems: {type: array, items: {type: string}}
+    IncidentSummary:
+      type: [object, "null"]
+      description: The open incident and its first cause.
+      properties:
+        id: {type: string}
+        severity: {enum: [info, warning, page, critical]}
+        opened_at: {type: string, format: date-time}
+        cause: {type: string}
+        subjects: {type: array, items: {type: string}}
+        summary: {type: string}
+        next: {type: string}
     MessageStatus: {enum: [pending, valid, invalid, disputed, unwatched, replaced, orphaned]}
     CrossChainMessage:
       type: object
@@ -512,6 +764,7 @@ components:
               since: {type: string, format: date-time}
               firing: {type: boolean}
               summary: {type: string, description: "What the condition means. HTTP API only, for clusters that are still configured."}
+              description: {type: string, description: A longer form of the summary.}
         causes:
           type: array
           description: Ranked causes, root cause first; never empty.
@@ -520,6 +773,7 @@ components:
             required: [cause, likelihood, subjects, for, against, unknown, next]
             properties:
               cause: {type: string}
+              summary: {type: string, description: What the cause means. HTTP API only.}
               likelihood: {enum: [possible, likely, very_likely]}
               subjects: {type: array, items: {type: string}}
               for: {type: array, items: {type: string}}
@@ -571,6 +825,10 @@ components:
         votes: {type: integer, description: Expected number of voters; 0 for systems without consensus.}
         quorum_lost: {type: boolean, description: Whether no connected group of voters has a majority.}
         failure_tolerance: {type: [integer, "null"], description: Number of further member failures that the cluster tolerates.}
+        stale: {type: boolean, description: "Whether no agent has current data, so that the counts are unknown."}
+        agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
+        incident: {$ref: "#/components/schemas/IncidentSummary"}
+        maintenance: {type: array, items: {$ref: "#/components/schemas/Window"}}
     Cluster:
       type: object
       required: [schema_version, generated_at, name, members, links, lag, rounds, findings, blind_spots]
@@ -607,6 +865,11 @@ components:
             participants: {type: [integer, "null"]}
         findings: {type: array, items: {$ref: "#/components/schemas/Verdict"}}
         blind_spots: {type: array, items: {type: string}, description: Conditions that lack the signals they need.}
+        stale: {type: boolean, description: "Whether no agent has current data, so that the counts are unknown."}
+        agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
+        incident: {$ref: "#/components/schemas/IncidentSummary"}
+        maintenance: {type: array, items: {$ref: "#/components/schemas/Window"}}
+        terms: {type: object, additionalProperties: {type: string}, description: The system's own names for terms such as leader.}
     Member:
       type: object
       required: [name, role, state, up, signals]
@@ -624,6 +887,8 @@ components:
         group: {type: [string, "null"]}
         network: {type: [string, "null"]}
         signals: {type: object, description: Signal values from the last successful scrape., additionalProperties: {type: [number, string]}}
+        address: {type: [string, "null"], description: Its URL without secrets.}
+        in_group: {type: boolean, description: Whether its role belongs to the consensus group.}
     Verdict:
       type: object
       required: [kind, at, watched, concern, condition, subject, state, previous, severity, since, reason, evidence]
@@ -640,6 +905,7 @@ components:
         since: {type: string, format: date-time}
         reason: {type: string}
         evidence: {type: object}
+        summary: {type: string, description: What the condition means. HTTP API only.}
     RestartAdvice:
       type: object
       required: [cluster, member, safe, reason, blocking, failure_tolerance, voters, majority, remaining, leads, generated_at]

@@ -55,7 +55,7 @@ class ClusterRoutesVertxTest {
         assertThat(cluster).isEqualTo(new JsonObject("""
                         {"critical":true,"failure_tolerance":1,"findings":{"firing":0,"pending":0,"unknown":0},
                          "leaders":["server-1"],"looked":true,"members":{"total":4,"up":3},"name":"acme","profile":"zipnet",
-                         "quorum_lost":false,"status":"ready","votes":3}
+                         "quorum_lost":false,"status":"ready","votes":3,"stale":false,"agents":[],"incident":null,"maintenance":[]}
                         """));
     }
 
@@ -79,7 +79,7 @@ class ClusterRoutesVertxTest {
         assertThat(cluster.getJsonArray("members").getJsonObject(0)).isEqualTo(new JsonObject("""
                         {"answered_at":"2026-05-01T12:00:00.000Z","asked_at":"2026-05-01T12:00:00.000Z","error":null,"failure":"refused",
                          "group":null,"identity":null,"last_seen_at":null,"name":"aggregator","network":null,"role":"aggregator",
-                         "signals":{},"state":"unknown","up":false}
+                         "signals":{},"state":"unknown","up":false,"address":null,"in_group":false}
                         """));
         JsonObject leader = cluster.getJsonArray("members").getJsonObject(1);
         assertThat(leader.getString("state")).isEqualTo("leader");

@@ -2,20 +2,19 @@ package io.quorumwatch.face.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.desk.health.HealthSnapshot;
 import io.quorumwatch.desk.health.SetClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import java.io.InputStream;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
@@ -68,7 +67,12 @@ class OpenApiTest {
     /** What the path is for: it is read, or something is pushed to it. */
     private static Map<?, ?> operation(Object item) {
         Map<?, ?> path = (Map<?, ?>) item;
-        return object(path, path.containsKey("post") ? "post" : "get");
+        return object(
+                path,
+                Stream.of("post", "delete")
+                        .filter(path::containsKey)
+                        .findFirst()
+                        .orElse("get"));
     }
 
     private static Set<String> answered() {
@@ -81,18 +85,16 @@ class OpenApiTest {
                             vertx,
                             new HealthRoutes(new HealthPages(sources.health(), vertx.getOrCreateContext())),
                             new ProbeRoutes(sources.clusters(), clock),
-                            new EventBridge(
-                                    vertx,
-                                    WebLimits.DEFAULT,
-                                    new OpenSockets(1, () -> {}),
-                                    new HealthSnapshot(Instant.EPOCH)),
+                            new EventBridge(vertx, WebLimits.DEFAULT, new OpenSockets(1, () -> {}), sources, clock),
                             sources,
                             clock)
                     .forEach(routes -> routes.mount(router));
             Set<String> paths = new TreeSet<>();
             for (Route route : router.getRoutes()) {
                 String path = Objects.requireNonNull(route.getPath());
-                boolean pushes = route.methods() != null && route.methods().contains(HttpMethod.POST);
+                boolean pushes = route.methods() != null
+                        && (route.methods().contains(HttpMethod.POST)
+                                || route.methods().contains(HttpMethod.DELETE));
                 boolean reads = route.methods() != null && route.methods().contains(HttpMethod.GET);
                 boolean whatever = !route.isExactPath() && !pushes;
                 if (reads || whatever || (pushes && route.isExactPath())) {

@@ -3,8 +3,10 @@ package io.quorumwatch.face.web;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.assembly.FleetLogIntake;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.desk.health.AgentIdentity;
@@ -18,6 +20,7 @@ import io.quorumwatch.desk.incident.IncidentBoard;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -36,6 +39,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A face that listens on a free port, what it shows, and a client that asks it. */
 @CanIgnoreReturnValue
@@ -55,12 +59,22 @@ final class Site implements AutoCloseable {
     final IncidentBoard incidents = new IncidentBoard();
     final HealthLedger ledger = new HealthLedger(new AgentIdentity("watcher-1", "1.2.3", START), START);
     final WebFace face;
+    private final WebSources sources;
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private Site(WebConfig web, WebLimits limits, LogIntake logs, List<Routes> more) {
-        WebSources sources = new WebSources(
-                health, clusters, incidents, request -> request.response().end("up 1\n"), logs, more);
+    private Site(WebConfig web, WebLimits limits, LogIntake logs, List<Routes> more, @Nullable FleetSources fleet) {
+        sources = new WebSources(
+                health,
+                clusters,
+                incidents,
+                request -> request.response().end("up 1\n"),
+                logs,
+                more,
+                new DetailBoard(),
+                nothing().history(),
+                nothing().maintenance(),
+                fleet);
         face = new WebFace(new WebSettings("127.0.0.1", 0, web, limits), sources, clock);
     }
 
@@ -84,7 +98,18 @@ final class Site implements AutoCloseable {
     }
 
     static Site open(WebConfig web, WebLimits limits, LogIntake logs, Routes... more) throws Exception {
-        Site site = new Site(web, limits, logs, List.of(more));
+        return deploy(new Site(web, limits, logs, List.of(more), null));
+    }
+
+    static Site inFleet(FleetSources fleet, LogIntake logs) throws Exception {
+        FleetLogIntake intake = new FleetLogIntake(fleet, logs, new SystemClock());
+        Site site = deploy(new Site(WebConfig.OPEN, WebLimits.DEFAULT, intake, List.of(), fleet));
+        await(site.vertx.deployVerticle(intake));
+        await(site.vertx.deployVerticle(new OwnerService(site.sources, fleet.transport(), site.clock)));
+        return site;
+    }
+
+    private static Site deploy(Site site) throws Exception {
         BusCodec.registerAll(site.vertx.eventBus());
         await(site.vertx.deployVerticle(site.face));
         return site;

@@ -7,13 +7,17 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.quorumwatch.desk.health.HealthSnapshot;
 import io.quorumwatch.desk.health.Saying;
+import io.quorumwatch.desk.incident.IncidentBoard;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,7 +55,14 @@ class SlowSubscriberVertxTest {
         WebLimits limits = new WebLimits(Duration.ofMinutes(10), 4096, 8192, 8, 8, 1000, UNSENT);
         OpenSockets sockets = new OpenSockets(UNSENT, gone::release);
         Router router = Router.router(vertx);
-        new EventBridge(vertx, limits, sockets, new HealthSnapshot(Instant.EPOCH)).mount(router);
+        WebSources sources = new WebSources(
+                new HealthSnapshot(Instant.EPOCH),
+                new ClusterSnapshots(),
+                new IncidentBoard(),
+                RoutingContext::next,
+                (cluster, member) -> null,
+                List.of());
+        new EventBridge(vertx, limits, sockets, sources, new SystemClock()).mount(router);
         HttpServer server =
                 vertx.createHttpServer(ServerOptions.of(new WebSettings("127.0.0.1", 0, WebConfig.OPEN, limits)));
         port = await(server.requestHandler(sockets.watching(router)).listen()).actualPort();

@@ -1,0 +1,37 @@
+package io.quorumwatch.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Formats the maintenance windows of an API response. */
+final class MaintenanceText {
+
+    private MaintenanceText() {}
+
+    /** One line for each window and storage problem. */
+    static List<String> lines(JsonNode response) {
+        return Stream.concat(
+                        response.path("windows").valueStream().map(MaintenanceText::line),
+                        response.path("problems").valueStream().map(problem -> "Warning: " + problem.asText()))
+                .toList();
+    }
+
+    static String line(JsonNode window) {
+        boolean active = window.path("state").asText().equals("active");
+        return window.path("id").asText() + "  " + names(window, "clusters") + " (" + names(window, "members")
+                + (window.path("outage").asBoolean() ? "; outage" : "") + ")  "
+                + (active ? "active" : "scheduled from " + window.path("from").asText()) + " until "
+                + window.path("until").asText()
+                + (window.hasNonNull("author") ? "  by " + window.path("author").asText() : "")
+                + (window.hasNonNull("reason") ? "  \"" + window.path("reason").asText() + "\"" : "");
+    }
+
+    private static String names(JsonNode window, String field) {
+        JsonNode names = window.path(field);
+        return names.isEmpty()
+                ? "all " + field
+                : names.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,46 @@
+package io.quorumwatch.cli;
+
+import io.quorumwatch.cli.console.CommandFailure;
+import io.quorumwatch.config.SecretText;
+import io.quorumwatch.disk.DiskTrouble;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The token that authorizes writes; a mixin. It is never an argument, because other users can read those. */
+final class WriteToken {
+
+    private static final String VARIABLE = "QUORUMWATCH_TOKEN";
+    private static final int MAX_BYTES = 4096;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "File with the token in the agent's http.write-token-file; default: the environment variable "
+                    + VARIABLE)
+    private @Nullable Path file;
+
+    String read() {
+        String token = file == null ? System.getenv(VARIABLE) : read(file);
+        if (token == null) {
+            throw CommandFailure.usage(
+                    "a token is required: set http.write-token-file on the agent, and pass the same token with --token-file FILE or "
+                            + VARIABLE);
+        }
+        if (token.length() > MAX_BYTES || !token.strip().matches("[ -~]+")) {
+            throw CommandFailure.usage("the token must be one line of 1 to " + MAX_BYTES + " ASCII characters");
+        }
+        return token.strip();
+    }
+
+    private static String read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return SecretText.of(in.readNBytes(MAX_BYTES + 1));
+        } catch (IOException failure) {
+            throw CommandFailure.usage("--token-file: " + DiskTrouble.of(failure));
+        }
+    }
+}
