@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param dnsType {@code SRV}, {@code A} or {@code AAAA}
  * @param dnsPort the port of the members, needed for {@code A} and {@code AAAA}
  * @param access how to get at what is found: the cluster's own credentials and TLS
+ * @param ignoreRoleLabel whether every discovered member has the default role
  */
 public record DiscoverConfig(
         List<String> fileSd,
@@ -20,9 +21,21 @@ public record DiscoverConfig(
         @Nullable String dnsName,
         String dnsType,
         int dnsPort,
-        MemberConfig.Access access) {
+        MemberConfig.Access access,
+        boolean ignoreRoleLabel) {
 
     public DiscoverConfig {
         fileSd = List.copyOf(fileSd);
+    }
+
+    /** Creates settings that honour the {@code role} label. */
+    public DiscoverConfig(
+            List<String> fileSd,
+            Path directory,
+            @Nullable String dnsName,
+            String dnsType,
+            int dnsPort,
+            MemberConfig.Access access) {
+        this(fileSd, directory, dnsName, dnsType, dnsPort, access, false);
     }
 }

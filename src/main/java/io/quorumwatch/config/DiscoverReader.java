@@ -37,9 +37,10 @@ final class DiscoverReader {
             }
         }
         Setting dns = section.find("dns");
+        boolean ignoreRole = section.flag("ignore-role-label", false);
         section.close();
         if (dns == null) {
-            return new DiscoverConfig(patterns, files.directory(), null, "SRV", 0, access);
+            return new DiscoverConfig(patterns, files.directory(), null, "SRV", 0, access, ignoreRole);
         }
         Section keys = dns.section();
         Setting name = keys.require("name", NAME_ALLOWED);
@@ -60,7 +61,8 @@ final class DiscoverReader {
                 dnsName(name),
                 typeWord == null ? "SRV" : typeWord,
                 number == null ? 0 : number.intValue(),
-                access);
+                access,
+                ignoreRole);
     }
 
     private static @Nullable String dnsName(@Nullable Setting setting) {

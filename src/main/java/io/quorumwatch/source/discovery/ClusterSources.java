@@ -56,7 +56,8 @@ final class ClusterSources {
         this.changed = changed;
         Timers timers = Timers.of(vertx);
         fileSource = new FileSource(
-                new FilePatterns(config.fileSd(), config.directory(), listings), new FileSdParser(targets));
+                new FilePatterns(config.fileSd(), config.directory(), listings),
+                new FileSdParser(targets, config.ignoreRoleLabel()));
         fileLoop = new PollLoop(timers, clock, settings.filesEvery(), tick -> pollFiles());
         dnsLoop = new PollLoop(timers, clock, settings.dnsEvery(), tick -> askDns());
         filesLate = new Alarm(timers, clock, this::filesAreLate);

@@ -31,5 +31,7 @@ public enum DiscoveryFailure implements Word {
     /** The name server's answer does not fit into UDP, and by TCP there is none. */
     DNS_TRUNCATED,
     /** The name server knows no record of the name. */
-    NO_RECORDS
+    NO_RECORDS,
+    /** A file that is configured without a wildcard does not exist. */
+    NOT_FOUND
 }

@@ -85,6 +85,14 @@ final class FilePatterns {
         return new Matches(files, unlisted);
     }
 
+    /** The files that are configured without a wildcard. */
+    List<Path> named() {
+        return parts.stream()
+                .filter(part -> part.wildcard() == null)
+                .map(part -> part.directory().resolve(part.prefix()))
+                .toList();
+    }
+
     private List<Path> list(Part part, List<DiscoveryProblem> problems) throws IOException {
         Pattern wildcard = part.wildcard();
         if (wildcard == null) {

@@ -24,9 +24,15 @@ final class FileSdParser {
     private static final Set<String> KEYS = Set.of("targets", "labels");
 
     private final TargetReader targets;
+    private final Set<String> roles;
 
     FileSdParser(TargetReader targets) {
+        this(targets, false);
+    }
+
+    FileSdParser(TargetReader targets, boolean ignoreRoleLabel) {
         this.targets = targets;
+        this.roles = ignoreRoleLabel ? Set.of() : targets.roles();
     }
 
     /**
@@ -40,9 +46,10 @@ final class FileSdParser {
         if (!groups.isArray()) {
             throw new UnusableException(DiscoveryFailure.BROKEN_FILE, "expected a list of target groups");
         }
+        ForeignLabels foreign = new ForeignLabels(groups, roles);
         Reading reading = new Reading(name);
         for (JsonNode group : groups) {
-            reading.group(group);
+            reading.group(group, foreign);
         }
         reading.tellOfTheRest();
         return new Found(reading.members, reading.problems);
@@ -60,9 +67,9 @@ final class FileSdParser {
             this.source = source;
         }
 
-        void group(JsonNode group) throws UnusableException {
+        void group(JsonNode group, ForeignLabels foreign) throws UnusableException {
             try {
-                Map<String, String> labels = labels(group);
+                Map<String, String> labels = foreign.removeFrom(labels(group));
                 for (JsonNode target : group.path("targets")) {
                     if (++seen > MOST_TARGETS) {
                         throw new UnusableException(

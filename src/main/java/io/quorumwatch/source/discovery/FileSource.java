@@ -61,6 +61,12 @@ final class FileSource {
             return !hidden && !observe(entry.getKey(), entry.getValue(), matches.files());
         });
         first = false;
+        for (Path file : patterns.named()) {
+            if (!files.containsKey(file)) {
+                problems.add(
+                        new DiscoveryProblem(file.toString(), DiscoveryFailure.NOT_FOUND, "the file does not exist"));
+            }
+        }
         List<MemberConfig> members = new ArrayList<>();
         for (Known known : files.values()) {
             members.addAll(known.found.members());

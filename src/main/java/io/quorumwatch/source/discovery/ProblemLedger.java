@@ -39,8 +39,12 @@ final class ProblemLedger {
         return present;
     }
 
+    /** A missing file may be optional, so it does not count. If it leaves a cluster without members, that opens an incident. */
     int standing() {
-        return standing.values().stream().mapToInt(Set::size).sum();
+        return (int) standing.values().stream()
+                .flatMap(Set::stream)
+                .filter(problem -> problem.reason() != DiscoveryFailure.NOT_FOUND)
+                .count();
     }
 
     Map<DiscoveryFailure, Long> counted() {

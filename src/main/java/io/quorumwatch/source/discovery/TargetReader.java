@@ -3,12 +3,14 @@ package io.quorumwatch.source.discovery;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.Names;
+import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -23,9 +25,9 @@ import java.util.regex.Pattern;
 final class TargetReader {
 
     private static final int LONGEST = 2_000;
-    private static final String PARAMETER = "__param_";
+    static final String PARAMETER = "__param_";
     private static final Pattern ADDRESS =
-            Pattern.compile("(?<host>\\[[0-9A-Fa-f:.]{2,45}]|[A-Za-z0-9.-]{1,253})(:(?<port>\\d{1,5}))?");
+            Pattern.compile("(?<host>\\[[0-9A-Fa-f:.]{2,45}]|[A-Za-z0-9._-]{1,253})(:(?<port>\\d{1,5}))?");
 
     private final MemberTerms terms;
     private final Access access;
@@ -36,6 +38,10 @@ final class TargetReader {
     TargetReader(MemberTerms terms, Access access) {
         this.terms = terms;
         this.access = access;
+    }
+
+    Set<String> roles() {
+        return terms.roles();
     }
 
     MemberConfig read(String target, Map<String, String> labels) throws UnusableException {
@@ -56,16 +62,16 @@ final class TargetReader {
         }
         String host = address.group("host");
         URI metrics = address(scheme, host, port, labels);
-        return new MemberConfig(name(host, port, labels), role(labels), metrics, access, null);
+        return new MemberConfig(name(metrics, labels), role(labels), metrics, access, null);
     }
 
     private URI address(String scheme, String host, int port, Map<String, String> labels) throws UnusableException {
         String given = labels.getOrDefault("__metrics_path__", terms.path());
         String path = given.startsWith("/") ? given : "/" + given;
         try {
-            String plain = new URI(scheme, null, host, port, path, null, null).toASCIIString();
+            String plain = new URI(scheme, port < 0 ? host : host + ':' + port, path, null, null).toASCIIString();
             URI address = new URI(plain + query(labels));
-            if (address.getHost() == null || address.toString().length() > LONGEST) {
+            if (UrlHost.host(address) == null || address.toString().length() > LONGEST) {
                 throw new UnusableException(
                         DiscoveryFailure.BAD_ADDRESS, quoted(host) + " with path " + quoted(Urls.redact(path)));
             }
@@ -93,9 +99,8 @@ final class TargetReader {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    private static String name(String host, int port, Map<String, String> labels) throws UnusableException {
-        String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-        String byDefault = port < 0 ? bare : bare + ':' + port;
+    private static String name(URI metrics, Map<String, String> labels) throws UnusableException {
+        String byDefault = UrlHost.memberName(metrics);
         String name = labels.getOrDefault("member", labels.getOrDefault("instance", byDefault));
         if (!Names.isName(name)) {
             throw new UnusableException(DiscoveryFailure.BAD_NAME, quoted(name));
@@ -108,7 +113,8 @@ final class TargetReader {
         if (!terms.roles().contains(role)) {
             throw new UnusableException(
                     DiscoveryFailure.UNKNOWN_ROLE,
-                    quoted(role) + ", expected one of " + String.join(", ", new TreeSet<>(terms.roles())));
+                    quoted(role) + ", expected one of " + String.join(", ", new TreeSet<>(terms.roles()))
+                            + " (or set discover.ignore-role-label)");
         }
         return role;
     }
