@@ -1,8 +1,10 @@
-# Example Quorumwatch configuration. Validate it with: quorumwatch check --config FILE
+# Example Quorumwatch configuration. Validate it with: quorumwatch check FILE
+# To generate one for running members: quorumwatch init URL...
 #
 # "#key:" lines show a default. "# e.g." lines show an optional setting. Replace the two example clusters with your own.
 #
-# Durations need a unit: 500ms, 3s, 1m30s, 24h, 7d. Unknown keys are errors. Environment variables and ~ are not expanded.
+# Durations need a unit: 500ms, 3s, 1m30s, 24h, 7d. Unknown keys are errors, unless they start with x-.
+# ${NAME} and ${NAME:-default} insert an environment variable, $${ is a literal ${, and ~/ is the home directory.
 # Paths are relative to this file, except journal-directory, which is relative to the working directory.
 # SIGHUP reloads the file. If it is invalid, the running configuration stays in effect.
 
@@ -56,7 +58,7 @@ clusters:
     # Scrape interval, from 100ms to 1h. The default depends on the profile.
     #poll-every: 1s
 
-    # Must be shorter than poll-every. Default: 90% of poll-every, at most 3s for most profiles.
+    # At most poll-every. Default: 90% of poll-every, at most 3s for most profiles.
     #scrape-timeout: 900ms
 
     # How often to open a new connection, so that keep-alive cannot hide an expired certificate or an exhausted listener.
@@ -125,7 +127,7 @@ clusters:
 
     # Discover members from Prometheus file_sd files or DNS. A and AAAA records also need a port.
     # If discovery drops failed members, set parameters.committee-size so that the quorum size stays correct.
-    # e.g. discover: {file-sd: [targets/*.json], dns: {name: _metrics._tcp.acme.internal, type: SRV}}
+    # e.g. discover: {file-sd: [targets/*.json], dns: {name: _metrics._tcp.acme.internal, type: SRV}, ignore-role-label: false}
 
   - name: kv
     profile: etcd

@@ -206,7 +206,8 @@ public final class Explanation {
                         + "escalate.";
             case WATCHER_BLIND ->
                 "Scrapes fail for more than {blind-share} of the {term:members}, or for a majority of the "
-                        + "voters, and no peer confirms that they are down. The agent's own network may be at fault.";
+                        + "voters, and no peer confirms that they are down; or no {term:members} were discovered. "
+                        + "The agent's own configuration or network may be at fault.";
             case WATCHER_PAUSED ->
                 "The agent was paused, or its clock jumped, by 2 seconds or more. New pages are delayed "
                         + "until it has fresh data.";

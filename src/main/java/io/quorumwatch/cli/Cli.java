@@ -4,8 +4,10 @@ import io.quorumwatch.cli.console.Complaints;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs one command line. */
 public final class Cli {
@@ -26,7 +28,7 @@ public final class Cli {
     /** Runs the command and returns its exit code, see {@link ExitCode}; never throws, never ends the process. */
     public int execute(String... arguments) {
         try {
-            int code = run(arguments);
+            int code = run(withStandardOptions(arguments));
             // Nobody has heard an answer that could not be written.
             return console.out().checkError() ? new Complaints(console).unheard(code) : code;
         } catch (Exception | LinkageError | StackOverflowError failure) {
@@ -35,6 +37,15 @@ public final class Cli {
             console.out().flush();
             console.err().flush();
         }
+    }
+
+    /** Rewrites {@code help [COMMAND]} and {@code version} to the standard options. */
+    private static String[] withStandardOptions(String[] arguments) {
+        if (arguments.length == 0 || !Set.of("help", "version").contains(arguments[0])) {
+            return arguments;
+        }
+        return Stream.concat(Stream.of(arguments).skip(1), Stream.of("--" + arguments[0]))
+                .toArray(String[]::new);
     }
 
     private int run(String... arguments) throws Exception {

@@ -2,6 +2,7 @@ package io.quorumwatch.cli;
 
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.cli.check.InitCommand;
 import io.quorumwatch.cli.check.LiveCheckCommand;
 import io.quorumwatch.cli.check.ScrapedLook;
 import io.quorumwatch.cli.console.Console;
@@ -24,6 +25,7 @@ final class Commands {
     static Map<String, Supplier<Callable<Integer>>> all(Console console) {
         Map<String, Supplier<Callable<Integer>>> commands = new LinkedHashMap<>();
         Map<String, Supplier<Callable<Integer>>> all = Collections.unmodifiableMap(commands);
+        commands.put("init", () -> new InitCommand(console, Commands::vocabulary));
         commands.put("run", RunCommand::new);
         commands.put("check", () -> new LiveCheckCommand(console, Commands::vocabulary, ScrapedLook::new));
         commands.put("inspect", () -> new InspectCommand(console, PageExplainer::new));

@@ -87,7 +87,7 @@ final class GenerateCommand extends CommandGroup {
     static final class Source {
 
         @Option(
-                names = "--config",
+                names = {"-c", "--config"},
                 paramLabel = "FILE",
                 description = "Use this configuration's profiles, rules and thresholds; default: all built-in profiles")
         private @Nullable Path file;

@@ -58,7 +58,11 @@ final class RecordCommand implements Callable<Integer> {
     private final Console console;
     private final SystemClock clock = new SystemClock();
 
-    @Option(names = "--config", required = true, paramLabel = "FILE", description = "The configuration file")
+    @Option(
+            names = {"-c", "--config"},
+            required = true,
+            paramLabel = "FILE",
+            description = "The configuration file")
     private @Nullable Path file;
 
     @Option(

@@ -41,7 +41,7 @@ final class ReplayCommand implements Callable<Integer> {
     private List<Path> directories = List.of();
 
     @Option(
-            names = "--config",
+            names = {"-c", "--config"},
             paramLabel = "FILE",
             description = "Configuration file; default: the recording's quorumwatch.yaml")
     private @Nullable Path file;

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.config.ClusterConfig;
@@ -71,7 +72,7 @@ final class Assessment implements SpecFindings {
             @Nullable String subject,
             UnknownReason reason,
             Supplier<Map<String, Object>> evidence) {
-        UnknownReason why = nobodyToJudge() ? UnknownReason.NO_MEMBERS : reason;
+        UnknownReason why = nobodyToJudge(condition) ? UnknownReason.NO_MEMBERS : reason;
         boolean paused = now.isBefore(doubt.until()) && !doubt.clockJumped();
         lay(condition, subject, timeline -> timeline.unseen(now, why, paused), evidence);
     }
@@ -82,7 +83,7 @@ final class Assessment implements SpecFindings {
             @Nullable String subject,
             Predicate<ConditionTimeline> finding,
             Supplier<Map<String, Object>> evidence) {
-        UnknownReason blindness = blindness();
+        UnknownReason blindness = blindness(condition);
         if (blindness == null) {
             lay(condition, subject, finding, evidence);
         } else {
@@ -91,8 +92,8 @@ final class Assessment implements SpecFindings {
     }
 
     /** Why nothing can be said, whatever the rules make of what they have; null when it can. */
-    private @Nullable UnknownReason blindness() {
-        if (nobodyToJudge()) {
+    private @Nullable UnknownReason blindness(ConditionSpec condition) {
+        if (nobodyToJudge(condition)) {
             return UnknownReason.NO_MEMBERS;
         }
         if (!now.isBefore(doubt.until())) {
@@ -101,9 +102,11 @@ final class Assessment implements SpecFindings {
         return doubt.clockJumped() ? UnknownReason.CLOCK_JUMPED : UnknownReason.PAUSED;
     }
 
-    /** The agent is judged by itself, and has no members. */
-    private boolean nobodyToJudge() {
-        return view.members().isEmpty() && !view.plan().watched().equals(ClusterConfig.AGENT);
+    /** The agent is judged by itself, and has no members. For a cluster, watcher-blind reports that there are none. */
+    private boolean nobodyToJudge(ConditionSpec condition) {
+        return view.members().isEmpty()
+                && !view.plan().watched().equals(ClusterConfig.AGENT)
+                && !condition.key().equals(Condition.WATCHER_BLIND.key());
     }
 
     /** @param finding tells it to the timeline, and says whether anything that a verdict says has changed by it */

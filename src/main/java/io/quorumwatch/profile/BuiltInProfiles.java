@@ -10,7 +10,10 @@ import io.quorumwatch.profile.interop.InteropDeriver;
 import io.quorumwatch.profile.mosaik.MosaikDeriver;
 import io.quorumwatch.profile.netsy.NetsyDeriver;
 import io.quorumwatch.profile.reading.Deriver;
+import io.quorumwatch.profile.reading.PageIndex;
+import io.quorumwatch.profile.reading.Signature;
 import io.quorumwatch.profile.zksync.ZksyncDeriver;
+import io.quorumwatch.source.exposition.Page;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +38,29 @@ final class BuiltInProfiles {
 
     /** The profiles that can only be extended. */
     static final Set<String> BASES = Set.of("base", "raft");
+
+    /** The more specific comes first. They are not in the profile files, so that an agent parses only the profiles that it uses. */
+    static final List<Signature> SIGNATURES = List.of(
+            new Signature("netsy", "netsy", List.of("netsy_info", "netsy_state_health")),
+            new Signature("etcd", "etcd", List.of("etcd_server_has_leader", "etcd_server_is_leader")),
+            new Signature(
+                    "zipnet",
+                    "mosaik",
+                    List.of(
+                            "zipnet_round_finalized_total",
+                            "zipnet_rounds_finalized_total",
+                            "zipnet_server_registry_size")),
+            new Signature(
+                    "mosaik",
+                    "mosaik",
+                    List.of(
+                            "mosaik_groups_bonds_active",
+                            "mosaik_groups_leader_is_local",
+                            "mosaik_discovery_gossip_neighbors",
+                            "mosaik_network_ingress_bytes")));
+
+    /** One profile for each response format. */
+    static final List<String> DETECTORS = List.of("etcd", "zksync", "interop");
 
     private static final Map<String, Profile> PARSED = new ConcurrentHashMap<>();
 
@@ -75,6 +102,24 @@ final class BuiltInProfiles {
                         ZksyncDeriver.FAMILIES, false, (kind, cluster, others) -> new ZksyncDeriver(kind, cluster));
             default -> null;
         };
+    }
+
+    static Optional<ProfileMatch> detect(Page response) {
+        PageIndex index = PageIndex.of(response, null);
+        return SIGNATURES.stream()
+                .filter(signature -> signature.matches(index))
+                .findFirst()
+                .map(signature -> new ProfileMatch(signature.profile(), null))
+                .or(() -> ZksyncDeriver.detectRole(index).map(role -> new ProfileMatch("zksync", role)))
+                .or(() -> Optional.of(new ProfileMatch("interop", null))
+                        .filter(match -> InteropDeriver.hasBlock(response)));
+    }
+
+    /** Only zipnet's committee exports zipnet metrics. Its aggregator and clients look like any mosaik node. */
+    static ProfileMatch among(ProfileMatch match, Set<String> profiles) {
+        return match.profile().equals("mosaik") && profiles.contains("zipnet")
+                ? new ProfileMatch("zipnet", "client")
+                : match;
     }
 
     static Profile profile(String name) {

@@ -22,6 +22,7 @@ import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
+import io.quorumwatch.source.scrape.PageFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -116,7 +117,10 @@ public final class Profiles {
         Derivers derivers = BuiltInProfiles.derivers(profile);
         Deriver deriver =
                 derivers == null ? Deriver.NONE : derivers.forCluster().apply(profile, cluster, anothersInstance);
-        return new ClusterReader(profile, cluster, deriver, families(profile));
+        // A custom profile may read the metrics of any system.
+        boolean checked = BuiltInProfiles.NAMES.contains(profile.name()) && profile.format() == PageFormat.EXPOSITION;
+        return new ClusterReader(
+                profile, cluster, deriver, families(profile), checked ? BuiltInProfiles.SIGNATURES : List.of());
     }
 
     /** The families that are read of the pages of a profile's members. */

@@ -182,7 +182,7 @@ class ConcernJudgeTest {
     }
 
     @Test
-    void ofAClusterWithoutMembersEverythingIsUnknown() {
+    void withoutMembersTheAgentIsBlindAndEverythingElseIsUnknown() {
         WatchPlan empty = WatchPlan.of(
                 TestClusters.of("kv", "etcd", Map.of()),
                 Set.of("voter"),
@@ -191,6 +191,11 @@ class ConcernJudgeTest {
         List<Verdict> standing = panel.standing(BEGIN.plusSeconds(30));
         assertThat(standing).extracting(Verdict::condition).contains("quorum-lost", "leader-absent", "watcher-blind");
         assertThat(standing)
+                .filteredOn(verdict -> verdict.state() == VerdictState.PENDING)
+                .extracting(Verdict::condition)
+                .containsExactly("watcher-blind");
+        assertThat(standing)
+                .filteredOn(verdict -> !verdict.condition().equals("watcher-blind"))
                 .allMatch(verdict -> verdict.state() == VerdictState.UNKNOWN)
                 .allMatch(verdict -> verdict.reason().equals(UnknownReason.NO_MEMBERS.word()));
         assertThat(UnknownReason.NO_MEMBERS.countsAgainstHealth()).isTrue();

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.cli.console.ConfigFileOption;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
@@ -10,13 +11,10 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.WebConfigLoader;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code check}: reads a configuration as {@code run} would, and says what it understood or what is wrong. */
 @Command(description = "Validate a configuration file and print the effective settings.")
@@ -25,8 +23,8 @@ class CheckCommand implements Callable<Integer> {
     private final Console console;
     private final Supplier<ConfigVocabulary> vocabulary;
 
-    @Option(names = "--config", required = true, paramLabel = "FILE", description = "The configuration file")
-    private @Nullable Path file;
+    @Mixin
+    private ConfigFileOption file = new ConfigFileOption();
 
     @Mixin
     private OutputFormat format = new OutputFormat();
@@ -38,7 +36,7 @@ class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InvalidConfigException {
-        Path path = Objects.requireNonNull(file);
+        Path path = file.path();
         ConfigVocabulary words = vocabulary.get();
         ConfigReport report =
                 format.isJson() ? new ConfigJson(console.out(), words) : new ConfigText(console.out(), words);

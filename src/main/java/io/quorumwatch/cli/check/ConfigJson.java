@@ -111,6 +111,8 @@ final class ConfigJson implements ConfigReport {
         line.put("failure", look.failure());
         line.put("error", look.error());
         line.put("missing", look.missing());
+        line.put("hint", look.hint());
+        line.put("warning", look.warning());
         lines.write(line);
     }
 

@@ -78,6 +78,12 @@ final class ConfigText implements ConfigReport {
         out.printf(
                 "%n%s/%s: %s after %d ms%n",
                 look.watched(), look.member(), failure, look.took().toMillis());
+        if (look.hint() != null) {
+            out.println("  hint: " + look.hint());
+        }
+        if (look.warning() != null) {
+            out.println("  warning: " + look.warning());
+        }
         look.missing().forEach(missing -> out.println("  " + SignalText.missing(missing)));
         out.flush();
     }

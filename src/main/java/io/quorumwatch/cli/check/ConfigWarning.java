@@ -5,6 +5,8 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.profile.Profiles;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,6 +48,7 @@ public record ConfigWarning(String key, String reason, String text) {
             }
         }
         for (ClusterConfig cluster : config.clusters()) {
+            trailingSlashes(cluster, warnings);
             Duration deadline = cluster.parameters().duration("round-deadline");
             if (deadline != null && cluster.pollEvery().compareTo(deadline) > 0) {
                 warnings.add(new ConfigWarning(
@@ -57,6 +60,22 @@ public record ConfigWarning(String key, String reason, String text) {
             }
         }
         return warnings;
+    }
+
+    private static void trailingSlashes(ClusterConfig cluster, List<ConfigWarning> warnings) {
+        for (MemberConfig member : cluster.members()) {
+            String path = member.metrics() == null ? "" : member.metrics().getRawPath();
+            if (!path.endsWith("/")) {
+                continue;
+            }
+            String usual = Profiles.load().profile(cluster).terms().pages().path();
+            if (!usual.endsWith("/") && (path.equals("/") || path.equals(usual + "/"))) {
+                warnings.add(new ConfigWarning(
+                        cluster.name() + "." + member.name() + ".metrics",
+                        "trailing_slash",
+                        "the agent scrapes " + path + "; remove the trailing slash to scrape " + usual));
+            }
+        }
     }
 
     /** Names of nobody, unless some are found only later: mostly misspelt, and then people are told of the work. */

@@ -42,7 +42,7 @@ final class LiteralValues {
     private void check(String key, @Nullable Object value) {
         if (value != null && EXPANSION.matcher(value.toString()).find()) {
             warnings.add(new ConfigWarning(
-                    key, "not_expanded", "environment variables and ~ are not expanded; the value is used literally"));
+                    key, "not_expanded", "the value is used literally; only ${NAME} and a leading ~/ are expanded"));
         }
     }
 }

@@ -13,7 +13,7 @@ public interface LiveLook {
 
     /**
      * Looks at every member, discovered ones included, and tells of each as soon as it is known, one at a time. Returns when all
-     * have been told of, each within its cluster's scrape timeout. Blocks.
+     * have been told of. Blocks.
      *
      * @throws CommandFailure when it cannot look at all
      */
@@ -43,6 +43,8 @@ public interface LiveLook {
      * @param failure the word of why there is no page; null when there is one
      * @param error more of why, for people; null when there is a page or no more is known
      * @param missing signals that the page does not give
+     * @param hint how to correct the failure
+     * @param warning a defect of the response that does not fail the check
      */
     record TargetLook(
             String watched,
@@ -50,10 +52,23 @@ public interface LiveLook {
             Duration took,
             @Nullable String failure,
             @Nullable String error,
-            List<MissingSignal> missing) {
+            List<MissingSignal> missing,
+            @Nullable String hint,
+            @Nullable String warning) {
 
         public TargetLook {
             missing = List.copyOf(missing);
+        }
+
+        /** Creates a result without a hint or warning. */
+        public TargetLook(
+                String watched,
+                String member,
+                Duration took,
+                @Nullable String failure,
+                @Nullable String error,
+                List<MissingSignal> missing) {
+            this(watched, member, took, failure, error, missing, null, null);
         }
     }
 }

@@ -1,118 +1,121 @@
 package io.quorumwatch.cli.check;
 
-import io.quorumwatch.assembly.Version;
-import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.DiscoveredMembers;
-import io.quorumwatch.cli.console.CommandFailure;
+import io.quorumwatch.cli.check.ProfileDetector.Detection;
+import io.quorumwatch.cli.inspect.MissingSignal;
 import io.quorumwatch.cli.inspect.PageExplainer;
 import io.quorumwatch.cli.inspect.ProfileExplainer;
 import io.quorumwatch.cli.inspect.ProfileExplainer.Explanation;
+import io.quorumwatch.cli.inspect.ProfileExplainer.FoundSignal;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;
-import io.quorumwatch.source.scrape.ScrapeSettings;
-import io.quorumwatch.source.scrape.SingleLooks;
 import io.quorumwatch.time.SystemClock;
-import io.vertx.core.Vertx;
+import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Looks as the agent does: members are discovered, connected to, read and understood by the same parts. */
 public final class ScrapedLook implements LiveLook {
 
-    /** Beyond the deadlines of the looks: for starting, and for a machine that is busy. */
-    private static final Duration SLACK = Duration.ofSeconds(10);
-
     private final Profiles profiles = Profiles.load();
     private final PageExplainer explainer = new PageExplainer();
-    private final SystemClock clock = new SystemClock();
 
-    /** A look and how long it took. */
-    private record Timed(Look look, Duration took) {}
+    /** A failed scrape that another profile or path may fix. */
+    private record Mismatch(String profile, MemberConfig member, TargetLook report) {}
 
     @Override
     public void lookAtAll(AgentConfig config, Told told) {
-        Vertx vertx = Vertx.vertx();
-        try {
-            DiscoveredMembers discovered = new DiscoveredMembers(vertx, profiles, clock);
-            look(vertx, discovered.of(config, told::discovered), told);
-        } finally {
-            Void closed = AgentRun.await(
-                    vertx.close(), SLACK, failure -> CommandFailure.failed("cannot stop scraping: " + failure));
+        try (OneShotScraper scraper = new OneShotScraper()) {
+            List<ClusterConfig> clusters = new DiscoveredMembers(scraper.vertx(), profiles, new SystemClock())
+                    .of(config, told::discovered)
+                    .clusters();
+            List<Mismatch> mismatches = new ArrayList<>();
+            scraper.scrape(clusters, scrape -> {
+                Look look = scrape.result();
+                ClusterConfig cluster = clusters.stream()
+                        .filter(each -> each.name().equals(look.watched()))
+                        .findFirst()
+                        .orElseThrow();
+                TargetLook report = evaluate(cluster, look, scrape.took());
+                if (report.failure() != null && ProfileDetector.reachedServer(look.failure())) {
+                    mismatches.add(new Mismatch(cluster.profile(), look.member(), report));
+                } else {
+                    told.looked(report);
+                }
+            });
+            ProfileDetector detector = ProfileDetector.run(
+                    scraper, mismatches.stream().map(Mismatch::member).toList());
+            mismatches.forEach(each -> told.looked(withHint(each, detector.detection(each.member()))));
         }
     }
 
-    private void look(Vertx vertx, AgentConfig config, Told told) {
-        BlockingQueue<Timed> ended = new LinkedBlockingQueue<>();
-        SingleLooks looks = new SingleLooks(
-                config.clusters(),
-                profiles::readerFor,
-                (look, bytes, took) -> ended.add(new Timed(look, took)),
-                ScrapeSettings.forVersion(Version.TEXT),
-                clock);
-        long giveUpAt = clock.nanos()
-                + SingleLooks.longest(config.clusters()).plus(SLACK).toNanos();
-        String unused = AgentRun.await(
-                vertx.deployVerticle(looks),
-                SLACK,
-                failure -> CommandFailure.failed("cannot start scraping: " + failure));
-        long expected = config.clusters().stream()
-                .flatMap(cluster -> cluster.members().stream())
-                .filter(member -> member.metrics() != null)
-                .count();
-        for (long i = 0; i < expected; i++) {
-            tell(config, next(ended, giveUpAt), told);
-        }
-    }
-
-    private Timed next(BlockingQueue<Timed> ended, long giveUpAt) {
-        try {
-            Timed next = ended.poll(giveUpAt - clock.nanos(), TimeUnit.NANOSECONDS);
-            if (next == null) {
-                throw CommandFailure.failed("scrapes did not finish in time; this host may be overloaded");
-            }
-            return next;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw CommandFailure.failed("interrupted");
-        }
-    }
-
-    private void tell(AgentConfig config, Timed timed, Told told) {
-        Look look = timed.look();
-        ClusterConfig cluster = config.clusters().stream()
-                .filter(each -> each.name().equals(look.watched()))
-                .findFirst()
-                .orElseThrow();
+    private TargetLook evaluate(ClusterConfig cluster, Look look, Duration took) {
         String member = look.member().name();
         if (look.failure() != null) {
-            told.looked(new TargetLook(
-                    look.watched(), member, timed.took(), look.failure().word(), look.error(), List.of()));
-            return;
+            return new TargetLook(look.watched(), member, took, look.failure().word(), look.error(), List.of());
         }
         Explanation explanation =
                 explainerFor(cluster).explain(cluster.profile(), look.member().role(), look.page());
-        // Every Prometheus client exports process_*, so those metrics say nothing about the system.
+        boolean expected = hasSystemMetrics(explanation.missing().stream().map(MissingSignal::families));
+        boolean found = hasSystemMetrics(explanation.found().stream().map(FoundSignal::families));
         boolean mismatch =
-                profiles.profile(cluster).voters().contains(look.member().role())
-                        && explanation.found().stream()
-                                .flatMap(found -> found.families().stream())
-                                .allMatch(family -> family.startsWith("process_"));
-        String error = "no " + cluster.profile()
-                + " metrics found; check the profile and URL, or wait until the member has started";
-        told.looked(new TargetLook(
+                (expected && !found) || !profiles.readerFor(cluster).read(look).seen();
+        String error =
+                look.page().bytes() == 0 ? "the response is empty" : "no " + cluster.profile() + " metrics found";
+        return new TargetLook(
                 look.watched(),
                 member,
-                timed.took(),
+                took,
                 mismatch ? "no_signals" : null,
                 mismatch ? error : null,
-                explanation.missing()));
+                explanation.missing(),
+                null,
+                look.page().droppedLines());
+    }
+
+    /** Every Prometheus client exports process_*, so those metrics say nothing about the system. */
+    private static boolean hasSystemMetrics(Stream<List<String>> families) {
+        return families.flatMap(List::stream).anyMatch(family -> !family.startsWith("process_"));
+    }
+
+    private static TargetLook withHint(Mismatch mismatch, @Nullable Detection detection) {
+        TargetLook report = mismatch.report();
+        return new TargetLook(
+                report.watched(),
+                report.member(),
+                report.took(),
+                report.failure(),
+                report.error(),
+                detection == null ? report.missing() : List.of(),
+                detection == null
+                        ? "check the profile and URL, or wait until the member has started"
+                        : hint(mismatch, detection),
+                report.warning());
+    }
+
+    private static String hint(Mismatch mismatch, Detection detection) {
+        String profile = detection.match().profile();
+        String hint = Urls.redact(detection.url()) + " matches the " + profile + " profile";
+        if (!profile.equals(mismatch.profile())) {
+            return hint + "; set profile: " + profile
+                    + (detection.url().equals(mismatch.member().metrics()) ? "" : " and use that URL");
+        }
+        URI configured = Objects.requireNonNull(mismatch.member().metrics());
+        if (configured.equals(detection.url())) {
+            return hint + "; check the member's role, or try again";
+        }
+        return hint + "; use that URL"
+                + (configured.getRawPath().endsWith("/") ? " (a trailing slash counts as part of the path)" : "");
     }
 
     private ProfileExplainer explainerFor(ClusterConfig cluster) {

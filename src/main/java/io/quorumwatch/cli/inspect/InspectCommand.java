@@ -6,6 +6,7 @@ import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.cli.inspect.ProfileExplainer.Explanation;
+import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ProfileFiles;
 import io.quorumwatch.source.exposition.ExpositionLimits;
@@ -77,6 +78,8 @@ public final class InspectCommand implements Callable<Integer> {
                     + String.join("|", new TreeSet<>(explainer.get().profiles())) + ", or --samples");
         }
         Meaning meaning = profile == null ? null : meaning(profile);
+        place = PageSource.resolve(
+                place, meaning == null ? PageTerms.METRICS.path() : meaning.explainer.defaultPath(meaning.profile));
         List<LineFinding> findings = new ArrayList<>();
         PageFormat pages = meaning == null ? PageFormat.EXPOSITION : meaning.explainer.format(meaning.profile);
         PageParser parser = pages == PageFormat.EXPOSITION

@@ -63,6 +63,11 @@ public final class PageExplainer implements ProfileExplainer {
     }
 
     @Override
+    public String defaultPath(String profile) {
+        return profiles.profile(profile).terms().pages().path();
+    }
+
+    @Override
     public Set<String> families(String profile) {
         return profiles.families(profile);
     }

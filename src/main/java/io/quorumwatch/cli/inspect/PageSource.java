@@ -3,12 +3,14 @@ package io.quorumwatch.cli.inspect;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.UserInfo;
 import io.quorumwatch.client.TlsTrouble;
+import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.PageFormat;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -35,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +101,12 @@ final class PageSource {
             question = inquiry.next(answer.page());
         }
         return new PageResult(null, Page.joined(answers));
+    }
+
+    /** Completes {@code host:port} and a URL without a path as the configuration does. An existing file takes precedence. */
+    static String resolve(String place, String defaultPath) {
+        String url = new File(place).exists() ? place : UrlHost.withScheme(place, false);
+        return url.replaceFirst("(?i)^https?://[^/?#]+(?=\\?|$)", "$0" + Matcher.quoteReplacement(defaultPath));
     }
 
     /** The place as it may stand in a message. */
@@ -169,6 +178,10 @@ final class PageSource {
                     ? request.build()
                     : request.header("Authorization", authorization).build();
         } catch (IllegalArgumentException notAnAddress) {
+            if (shown.matches("\\w+://[^/]*_.*")) {
+                throw CommandFailure.usage(
+                        "inspect cannot connect to a host name with an underscore; use check --live, or pipe the metrics to inspect -");
+            }
             throw CommandFailure.usage(shown + " is not a valid URL; example: http://127.0.0.1:2379/metrics");
         }
     }

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.inspect;
 
+import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.source.exposition.Page;
@@ -25,6 +26,11 @@ public interface ProfileExplainer {
 
     /** What the pages of a profile's members are written in. Only called with a name of {@link #profiles()}. */
     PageFormat format(String profile);
+
+    /** The path that is added to a URL without one. */
+    default String defaultPath(String profile) {
+        return PageTerms.METRICS.path();
+    }
 
     /** What such a member is asked; null when it shows a page. Only called with a name of {@link #profiles()}. */
     default @Nullable Inquiry inquiry(String profile) {

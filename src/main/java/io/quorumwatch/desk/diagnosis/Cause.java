@@ -6,6 +6,10 @@ import io.quorumwatch.bus.RankedCause;
 public final class Cause {
 
     public static final String WATCHER_CUT_OFF = "watcher-cut-off";
+    public static final String NO_MEMBERS = "no-members";
+    public static final String WRONG_PROFILE = "wrong-profile";
+    public static final String WRONG_URL = "wrong-url";
+    public static final String CREDENTIALS_REJECTED = "credentials-rejected";
     public static final String PLANNED_WORK = "planned-work";
     public static final String WRONG_GROUP = "wrong-group";
     public static final String MEMBER_STOPPED = "member-stopped";

@@ -15,6 +15,7 @@ public final class Diagnoses {
 
     private static final List<Diagnosis> GENERIC = List.of(
             new MaintenanceDiagnosis(),
+            new SetupDiagnosis(),
             new AbsenceDiagnosis(),
             new StandstillDiagnosis(),
             new RestartDiagnosis(),

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** What the last look at a member has brought, a page or none. */
 public final class LastLook {
 
+    /** The start of the error of a scrape that returned another system's metrics. The name of that system's profile follows. */
+    public static final String OTHER_PROFILE = "the metrics match profile ";
+
     /** What a gateway answers when it does not reach the member. */
     private static final Set<String> GATEWAY_ERRORS = Set.of("status 502", "status 503", "status 504");
 
@@ -51,6 +54,21 @@ public final class LastLook {
     public boolean mayBeAStandIn() {
         return failure() == ScrapeFailure.CLOSED
                 || (failure() == ScrapeFailure.BAD_STATUS && GATEWAY_ERRORS.contains(String.valueOf(error())));
+    }
+
+    /** The profile that fits the response, if the configured one does not. */
+    @Nullable
+    public String otherProfile() {
+        String error = error();
+        return error != null && error.startsWith(OTHER_PROFILE) ? error.substring(OTHER_PROFILE.length()) : null;
+    }
+
+    /** Whether a server responds, but has nothing in the profile's format at this path. */
+    public boolean isWrongEndpoint() {
+        return failure() == ScrapeFailure.REDIRECT
+                || failure() == ScrapeFailure.BAD_BODY
+                || (failure() == ScrapeFailure.BAD_STATUS
+                        && String.valueOf(error()).matches("status 40[045]"));
     }
 
     /** Whether nothing came from the host, not even a refusal. */

@@ -38,7 +38,7 @@ public final class Membership {
     }
 
     /** Whether it has been seen with its group. */
-    boolean everInGroup() {
+    public boolean everInGroup() {
         return inGroupFrom != null;
     }
 

@@ -54,7 +54,9 @@ public final class WatcherRules implements Rules {
                 .with(Figures.CLUSTER_SERVING, share > 0 && !view.leaders(now).isEmpty() ? true : null)
                 .number("members", view.members().size())
                 .get();
-        if (!view.allLooked()) {
+        if (view.members().isEmpty()) {
+            findings.reportTrue(WATCHER_BLIND, null, now, evidence);
+        } else if (!view.allLooked()) {
             findings.reportUnknown(WATCHER_BLIND, null, UnknownReason.NOT_LOOKED_YET, evidence);
         } else if ((share > plan.limit(Limit.BLIND_SHARE) || view.isMajority(member -> isUnseen(member, now)))
                 && !view.peersLostTheUnseen(now)) {

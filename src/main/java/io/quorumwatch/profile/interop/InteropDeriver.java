@@ -10,6 +10,7 @@ import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
+import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.rpc.Lane;
 import io.quorumwatch.source.rpc.Question;
 import io.quorumwatch.source.rpc.RpcResponse;
@@ -96,6 +97,11 @@ public final class InteropDeriver implements Deriver, RpcSession {
     public Inquiry inquiry(MemberConfig member) {
         live = true;
         return previous -> previous == null ? Question.body(List.of(Calls.head())) : null;
+    }
+
+    /** Whether the response to a scrape contains a block. */
+    public static boolean hasBlock(Page response) {
+        return RpcResponse.of(response.samples(), null).stream().anyMatch(each -> Block.of(each) != null);
     }
 
     /** Covers an upgrade, and a reload without a state directory. A checkpoint overrides it. */

@@ -2,12 +2,14 @@ package io.quorumwatch.profile.reading;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.desk.evidence.LastLook;
 import io.quorumwatch.profile.definition.How;
 import io.quorumwatch.profile.definition.IdentityRule;
 import io.quorumwatch.profile.definition.LinkRule;
@@ -15,6 +17,7 @@ import io.quorumwatch.profile.definition.NamedSignal;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.Source;
 import io.quorumwatch.profile.reading.Deriver.Derivation;
+import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.source.scrape.Inquiry;
@@ -29,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +48,7 @@ public final class ClusterReader implements LookReader {
     private final Profile profile;
     private final Deriver deriver;
     private final Set<String> families;
+    private final List<Signature> signatures;
     private final @Nullable String network;
     private final Map<String, Map<Signal, List<Source>>> signalsByRole = new HashMap<>();
     private final Map<String, MemberMemory> memories = new HashMap<>();
@@ -52,9 +57,17 @@ public final class ClusterReader implements LookReader {
     private Instant newest = Instant.MIN;
 
     public ClusterReader(Profile profile, ClusterConfig cluster, Deriver deriver, Set<String> families) {
+        this(profile, cluster, deriver, families, List.of());
+    }
+
+    /** Creates a reader for which a scrape fails if it has the signature of another system. */
+    public ClusterReader(
+            Profile profile, ClusterConfig cluster, Deriver deriver, Set<String> families, List<Signature> signatures) {
         this.profile = profile;
         this.deriver = deriver;
-        this.families = families;
+        this.families = new TreeSet<>(families);
+        this.signatures = signatures;
+        signatures.forEach(signature -> this.families.addAll(signature.families()));
         this.network = cluster.parameters().text("network");
         this.names = new PeerNames(group(cluster));
         LinkRule links = profile.links();
@@ -152,8 +165,21 @@ public final class ClusterReader implements LookReader {
                     look.error(),
                     look.extra());
         }
-        MemberMemory memory = memories.computeIfAbsent(member, name -> new MemberMemory(profile.restart()));
         PageIndex page = PageIndex.of(look.page(), network);
+        String other = Signature.otherProfile(signatures, profile.deriver(), page);
+        if (other != null) {
+            return read(new Look(
+                    look.watched(),
+                    look.member(),
+                    look.askedAt(),
+                    look.answeredAt(),
+                    ScrapeFailure.BAD_BODY,
+                    LastLook.OTHER_PROFILE + other,
+                    Page.EMPTY,
+                    look.extra(),
+                    null));
+        }
+        MemberMemory memory = memories.computeIfAbsent(member, name -> new MemberMemory(profile.restart()));
         String identity = identityOn(page);
         boolean restarted = memory.hasRestarted(page, identity, names.isAnothers(member, identity), look.answeredAt());
         if (restarted) {

@@ -26,7 +26,7 @@ record NodeHealth(String status, Map<String, String> components, Map<String, Map
     static final String REORG_DETECTOR = "reorg_detector";
     static final String CONSISTENCY_CHECKER = "consistency_checker";
 
-    private static final String STATE_KEEPER = "state_keeper";
+    static final String STATE_KEEPER = "state_keeper";
     private static final Set<String> RUNNING = Set.of(READY, AFFECTED, "not_ready");
     private static final Set<String> STOPPED = Set.of("shutting_down", "shut_down", "panicked");
 

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,6 +50,16 @@ public final class ZksyncDeriver implements Deriver {
     public ZksyncDeriver(Profile profile, ClusterConfig config) {
         cluster = config.name();
         stale = config.pollEvery().multipliedBy(3);
+    }
+
+    /** The role of the node that returned this health check; empty if it is the health check of another system. */
+    public static Optional<String> detectRole(PageIndex page) {
+        Set<String> components = NodeHealth.of(page).components().keySet();
+        if (Stream.of(NodeHealth.SYNC, NodeHealth.RECOVERY, NodeHealth.REORG_DETECTOR, "main_node_http_rpc")
+                .anyMatch(components::contains)) {
+            return Optional.of("external");
+        }
+        return components.contains(NodeHealth.STATE_KEEPER) ? Optional.of("main") : Optional.empty();
     }
 
     @Override

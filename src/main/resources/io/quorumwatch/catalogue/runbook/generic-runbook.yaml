@@ -19,6 +19,24 @@ causes:
   planned-work:
     summary: A maintenance window is open for the member or the {term:cluster}.
     remedy: Maintenance is in progress. Conditions that are still firing at {detail.until} are notified then.
+  no-members:
+    summary: The agent has no members for this {term:cluster}, so nothing is monitored.
+    explains: [watcher-blind]
+    remedy: >-
+      Check that {detail.sources} exists and lists the members. `quorumwatch check --live FILE` shows why targets are rejected.
+      If it finds them, raise `agent.max-members`.
+  wrong-profile:
+    summary: A member responds with metrics that do not belong to the configured profile.
+    explains: [member-down, member-booting, quorum-margin, quorum-lost, leader-absent]
+    remedy: "Set `profile: {detail.profile}` for {cluster} in the agent's configuration (now {profile}), or correct the members' URLs."
+  wrong-url:
+    summary: A server responds at a member's address, but the configured URL has never returned what the profile reads.
+    explains: [member-down]
+    remedy: Correct the URL of {member} (now {url}) or the profile. `quorumwatch check --live FILE` names the ones that fit.
+  credentials-rejected:
+    summary: A member rejects the agent's scrapes with HTTP 401 or 403.
+    explains: [member-down]
+    remedy: Check the credentials for {member} in the agent's configuration, and test them with `quorumwatch check --live FILE`.
   certificate-expired:
     summary: The TLS certificate of a member has expired. Open connections still work, but new ones fail.
     explains: [certificate-expiring, connections-failing, member-down, connectivity, leadership, progress]
@@ -96,6 +114,14 @@ remedies:
     Check the CPU load on the agent's host (`top`), and give the agent more CPU or fewer members. Until then the state of the
     {term:cluster} is unknown.
   watcher-cut-off.credentials: "Make the credential and TLS files for {member} readable by the agent: {detail.error}."
+  no-members.limit: Raise `agent.max-members` and reload, or move {cluster} to another agent.
+  wrong-profile.member: Correct the URL of {member} (now {url}). It returns {detail.profile} metrics instead of {profile} metrics.
+  wrong-profile.unknown: >-
+    Check that {url} is the metrics endpoint of {member} and that {profile} is the right profile. `quorumwatch check --live FILE`
+    lists the missing metrics.
+  wrong-url.trailing-slash: >-
+    If you configured the URL of {member} with a trailing slash ({url}), remove it: the profile's default path is added only to a URL
+    without a path. `quorumwatch check --live FILE` names the URL and profile that fit.
   planned-work.exceeded: Ask the operator who is working on {detail.target} whether this is expected, and investigate the other causes meanwhile.
   wrong-group.configured: Correct the parameter `group` of {cluster} (now {parameter.group}), or leave it out so that the group is detected.
   member-stopped.unconfirmed: Check that {url} is the right address for {member}. If it is, {start}.

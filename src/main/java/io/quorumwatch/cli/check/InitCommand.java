@@ -1,0 +1,150 @@
+package io.quorumwatch.cli.check;
+
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.cli.check.ProfileDetector.Detection;
+import io.quorumwatch.cli.console.CommandFailure;
+import io.quorumwatch.cli.console.Complaints;
+import io.quorumwatch.cli.console.Console;
+import io.quorumwatch.cli.console.ExitCode;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.ConfigProblem;
+import io.quorumwatch.config.ConfigVocabulary;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.Urls;
+import io.quorumwatch.source.scrape.Look;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code init}: detects the profile of running members and prints a configuration for them. */
+@Command(
+        description = {
+            "Detect the profile of running members and print a configuration.",
+            "Example: quorumwatch init host1:2379 host2:2379 host3:2379 > quorumwatch.yaml"
+        },
+        exitCodeList = {
+            ExitCode.OK_HELP,
+            "1:A member is unreachable or matches no built-in profile",
+            ExitCode.USAGE_HELP
+        })
+public final class InitCommand implements Callable<Integer> {
+
+    private final Console console;
+    private final Supplier<ConfigVocabulary> vocabulary;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "URL",
+            description = "The URL or HOST:PORT of each member, separated by spaces or commas")
+    private List<String> urls = new ArrayList<>();
+
+    @Option(names = "--name", paramLabel = "NAME", description = "Cluster name; default: the name of the profile")
+    private @Nullable String name;
+
+    @Mixin
+    private AccessOptions access = new AccessOptions();
+
+    public InitCommand(Console console, Supplier<ConfigVocabulary> vocabulary) {
+        this.console = console;
+        this.vocabulary = vocabulary;
+    }
+
+    @Override
+    public Integer call() {
+        StarterConfig config = new StarterConfig(name, access, vocabulary.get());
+        List<MemberConfig> members = members(config);
+        List<Detection> detections = new ArrayList<>();
+        int code = ExitCode.OK;
+        try (OneShotScraper scraper = new OneShotScraper()) {
+            ProfileDetector detector = ProfileDetector.run(scraper, members);
+            for (MemberConfig member : members) {
+                Detection detection = detector.detection(member);
+                if (detection == null) {
+                    code = new Complaints(console)
+                            .say(member.displayUrl() + ": " + explain(detector.firstScrape(member)), ExitCode.FAILED);
+                } else {
+                    detections.add(detection);
+                }
+            }
+        }
+        // A configuration with only some of the members would have the wrong quorum.
+        if (code == ExitCode.OK) {
+            config.render(detections).lines().forEach(console.out()::println);
+            if (detections.stream().anyMatch(each -> !Urls.secrets(each.url()).isEmpty())) {
+                console.err()
+                        .println(
+                                "quorumwatch: warning: if a URL contains a key, replace it with ${NAME} or use url-file");
+            }
+        }
+        return code;
+    }
+
+    private List<MemberConfig> members(StarterConfig config) {
+        // A comma within a path or query is not a separator.
+        List<String> separate = urls.stream()
+                .flatMap(list -> Stream.of(list.split(",(?=https?://|\\[|[\\w.-]+:\\d)", -1)))
+                .toList();
+        try {
+            List<MemberConfig> members = ConfigLoader.parse(
+                            config.draft(separate), Path.of("init"), config.vocabulary())
+                    .clusters()
+                    .get(0)
+                    .members();
+            return IntStream.range(0, members.size())
+                    .mapToObj(i -> withTypedPath(members.get(i), separate.get(i)))
+                    .toList();
+        } catch (InvalidConfigException invalid) {
+            throw CommandFailure.usage(
+                    invalid.problems().stream().map(InitCommand::describe).collect(Collectors.joining("\n")));
+        }
+    }
+
+    /** Removes the default path of the draft's profile, so that each profile can try its own. */
+    private static MemberConfig withTypedPath(MemberConfig member, String typed) {
+        String path = URI.create(UrlHost.withScheme(typed, false)).getRawPath();
+        URI url = UrlHost.withPath(Objects.requireNonNull(member.metrics()), path);
+        return new MemberConfig(member.name(), member.role(), url, member.access(), null);
+    }
+
+    /** Names the argument instead of the position in the draft. */
+    private static String describe(ConfigProblem problem) {
+        String key = problem.key().substring(problem.key().lastIndexOf('.') + 1);
+        String argument = switch (key) {
+            case "metrics", "tls" -> "URL";
+            case "basic-auth" -> "--username";
+            default -> "--" + key;
+        };
+        String allowed = problem.allowed().replace("for members, use basic-auth", "use --username and --password-file");
+        return new ConfigProblem(argument, 0, "", problem.found(), allowed, problem.nearest()).oneLine();
+    }
+
+    private static String explain(Look scrape) {
+        ScrapeFailure failure = scrape.failure();
+        String unknown =
+                "no built-in profile matches; check the port and path, wait until the member has started, or write a custom profile";
+        if (failure == null) {
+            return unknown;
+        }
+        String advice = switch (failure) {
+            case UNAUTHORIZED -> "set --bearer-token-file, or --username and --password-file";
+            case TLS, CLOSED -> "check the scheme (http or https), --ca-file, --cert-file and --key-file";
+            default ->
+                ProfileDetector.reachedServer(failure) ? unknown : "check the URL and that the member is running";
+        };
+        return failure.text(scrape.error()) + "; " + advice;
+    }
+}

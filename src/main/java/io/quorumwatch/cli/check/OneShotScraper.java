@@ -1,0 +1,77 @@
+package io.quorumwatch.cli.check;
+
+import io.quorumwatch.assembly.Version;
+import io.quorumwatch.cli.agent.AgentRun;
+import io.quorumwatch.cli.console.CommandFailure;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.ScrapeSettings;
+import io.quorumwatch.source.scrape.SingleLooks;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Scrapes members once with the agent's own client. Blocks the calling thread. */
+final class OneShotScraper implements AutoCloseable {
+
+    /** Added to the scrape timeouts, for startup and for a busy host. */
+    private static final Duration SLACK = Duration.ofSeconds(10);
+
+    record Scrape(Look result, Duration took) {}
+
+    private final Vertx vertx = Vertx.vertx();
+    private final SystemClock clock = new SystemClock();
+
+    Vertx vertx() {
+        return vertx;
+    }
+
+    /** Passes each scrape to the consumer, on the calling thread, as soon as it ends. */
+    void scrape(List<ClusterConfig> clusters, Consumer<Scrape> consumer) {
+        BlockingQueue<Scrape> ended = new LinkedBlockingQueue<>();
+        SingleLooks scrapes = new SingleLooks(
+                clusters,
+                Profiles.load()::readerFor,
+                (result, bytes, took) -> ended.add(new Scrape(result, took)),
+                ScrapeSettings.forVersion(Version.TEXT),
+                clock);
+        long deadline =
+                clock.nanos() + SingleLooks.longest(clusters).plus(SLACK).toNanos();
+        String unused = AgentRun.await(
+                vertx.deployVerticle(scrapes),
+                SLACK,
+                failure -> CommandFailure.failed("cannot start scraping: " + failure));
+        long expected = clusters.stream()
+                .flatMap(cluster -> cluster.members().stream())
+                .filter(member -> member.metrics() != null)
+                .count();
+        for (long i = 0; i < expected; i++) {
+            consumer.accept(next(ended, deadline));
+        }
+    }
+
+    private Scrape next(BlockingQueue<Scrape> ended, long deadlineNanos) {
+        try {
+            Scrape next = ended.poll(deadlineNanos - clock.nanos(), TimeUnit.NANOSECONDS);
+            if (next == null) {
+                throw CommandFailure.failed("scrapes did not finish in time; this host may be overloaded");
+            }
+            return next;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw CommandFailure.failed("interrupted");
+        }
+    }
+
+    @Override
+    public void close() {
+        Void unused = AgentRun.await(
+                vertx.close(), SLACK, failure -> CommandFailure.failed("cannot stop scraping: " + failure));
+    }
+}

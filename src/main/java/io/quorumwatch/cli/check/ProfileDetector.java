@@ -1,0 +1,112 @@
+package io.quorumwatch.cli.check;
+
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Parameters;
+import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.profile.ProfileMatch;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.scrape.Look;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the built-in profile and the URL that fit a member. It sends only read requests, and only to the member's host and port. */
+final class ProfileDetector {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    record Detection(ProfileMatch match, URI url) {}
+
+    private record Attempt(MemberConfig member, String profile, URI url) {}
+
+    private final OneShotScraper scraper;
+    private final Map<MemberConfig, Detection> detected = new HashMap<>();
+    private final Map<MemberConfig, Look> firstScrapes = new HashMap<>();
+    private final Set<Attempt> attempted = new HashSet<>();
+
+    private ProfileDetector(OneShotScraper scraper) {
+        this.scraper = scraper;
+    }
+
+    /** Tries every format at each member's own path, then without its trailing slash, then at the format's default path. */
+    static ProfileDetector run(OneShotScraper scraper, List<MemberConfig> members) {
+        ProfileDetector detector = new ProfileDetector(scraper);
+        for (String profile : ProfileMatch.detectors()) {
+            detector.attempt(members, profile, path -> path);
+            detector.attempt(members, profile, path -> path.replaceFirst("(?<=.)/$", ""));
+        }
+        for (String profile : ProfileMatch.detectors()) {
+            detector.attempt(members, profile, path -> "");
+        }
+        return detector;
+    }
+
+    /** Whether a scrape with this outcome reached a server on which another path or format may work. */
+    static boolean reachedServer(@Nullable ScrapeFailure failure) {
+        return failure == null
+                || failure == ScrapeFailure.BAD_STATUS
+                || failure == ScrapeFailure.BAD_BODY
+                || failure == ScrapeFailure.REDIRECT;
+    }
+
+    @Nullable
+    Detection detection(MemberConfig member) {
+        return detected.get(member);
+    }
+
+    /** The first scrape of the member, which explains a failed detection best. */
+    Look firstScrape(MemberConfig member) {
+        return Objects.requireNonNull(firstScrapes.get(member));
+    }
+
+    private void attempt(List<MemberConfig> members, String profile, UnaryOperator<String> paths) {
+        List<MemberConfig> open = members.stream().filter(this::isOpen).toList();
+        if (open.isEmpty()) {
+            return;
+        }
+        ProfileTerms terms = Profiles.load().profile(profile).terms();
+        Map<String, Attempt> attempts = new HashMap<>();
+        List<MemberConfig> targets = new ArrayList<>();
+        for (MemberConfig member : open) {
+            URI configured = Objects.requireNonNull(member.metrics());
+            String path = paths.apply(configured.getRawPath());
+            Attempt attempt = new Attempt(
+                    member,
+                    profile,
+                    UrlHost.withPath(configured, path.isEmpty() ? terms.pages().path() : path));
+            if (attempted.add(attempt)) {
+                String name = "m" + targets.size();
+                attempts.put(name, attempt);
+                targets.add(new MemberConfig(name, terms.defaultRole(), attempt.url(), member.access(), null));
+            }
+        }
+        ClusterConfig cluster = new ClusterConfig(
+                profile, profile, TIMEOUT, TIMEOUT, false, new Parameters(terms.defaults()), Map.of(), targets, null);
+        scraper.scrape(List.of(cluster), scrape -> {
+            Look result = scrape.result();
+            Attempt attempt =
+                    Objects.requireNonNull(attempts.get(result.member().name()));
+            firstScrapes.putIfAbsent(attempt.member(), result);
+            ProfileMatch.of(result.page())
+                    .ifPresent(match -> detected.put(attempt.member(), new Detection(match, attempt.url())));
+        });
+    }
+
+    /** RPC providers reject a GET in many ways, so a 401 or 403 does not end the search. */
+    private boolean isOpen(MemberConfig member) {
+        Look first = firstScrapes.get(member);
+        return !detected.containsKey(member)
+                && (first == null || reachedServer(first.failure()) || first.failure() == ScrapeFailure.UNAUTHORIZED);
+    }
+}

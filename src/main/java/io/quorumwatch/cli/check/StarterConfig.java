@@ -1,0 +1,110 @@
+package io.quorumwatch.cli.check;
+
+import io.quorumwatch.cli.check.ProfileDetector.Detection;
+import io.quorumwatch.config.ConfigVocabulary;
+import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
+import io.quorumwatch.config.Names;
+import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.profile.ProfileMatch;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+
+/**
+ * Writes the configuration that {@code init} prints.
+ *
+ * @param name the cluster name; null to use the name of the profile
+ */
+record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabulary vocabulary) {
+
+    private static final String NOTIFY_EXAMPLE = """
+
+            # Incidents are not sent anywhere until you add a receiver:
+            # notify:
+            #   alertmanagers: ["http://127.0.0.1:9093"]
+            """;
+
+    /** A configuration with an arbitrary profile, for validating the arguments before any request is sent. */
+    String draft(List<String> urls) {
+        String profile = ProfileMatch.detectors().get(0);
+        List<Map<String, String>> members = IntStream.range(0, urls.size())
+                .mapToObj(i -> Map.of("name", String.valueOf(i + 1), "metrics", urls.get(i)))
+                .toList();
+        return yaml(List.of(cluster(name == null ? profile : name, profile, access.settings(), members)));
+    }
+
+    /** A configuration with one cluster for each detected profile. */
+    String render(List<Detection> detections) {
+        Set<String> profiles =
+                detections.stream().map(each -> each.match().profile()).collect(Collectors.toSet());
+        Map<String, List<Detection>> byProfile = detections.stream()
+                .distinct()
+                .map(each -> new Detection(each.match().among(profiles), each.url()))
+                .collect(
+                        Collectors.groupingBy(each -> each.match().profile(), LinkedHashMap::new, Collectors.toList()));
+        StringBuilder header =
+                new StringBuilder("# List every member, then test this file with: quorumwatch check --live FILE\n");
+        List<Map<String, Object>> clusters = new ArrayList<>();
+        byProfile.forEach((profile, members) -> {
+            ProfileTerms terms = vocabulary.profile(profile);
+            if (terms.roles().size() > 1) {
+                header.append("# Check the role of each " + profile + " member: "
+                        + String.join(", ", new TreeSet<>(terms.roles())) + " (default: " + terms.defaultRole()
+                        + ").\n");
+            }
+            Map<String, Object> settings = access.settings();
+            if (members.stream()
+                    .noneMatch(member -> "https".equalsIgnoreCase(member.url().getScheme()))) {
+                settings.remove("tls");
+            }
+            String clusterName = name == null ? profile : byProfile.size() == 1 ? name : name + "." + profile;
+            clusters.add(cluster(clusterName, profile, settings, members(members)));
+        });
+        return header + yaml(clusters) + NOTIFY_EXAMPLE;
+    }
+
+    private static List<Map<String, String>> members(List<Detection> detections) {
+        Set<String> names = new HashSet<>();
+        List<Map<String, String>> members = new ArrayList<>();
+        for (Detection detection : detections) {
+            Map<String, String> member = new LinkedHashMap<>();
+            String address = UrlHost.memberName(detection.url());
+            member.put(
+                    "name", Names.isName(address) && names.add(address) ? address : "member-" + (members.size() + 1));
+            if (detection.match().role() != null) {
+                member.put("role", detection.match().role());
+            }
+            member.put("metrics", detection.url().toString());
+            members.add(member);
+        }
+        return members;
+    }
+
+    private static Map<String, Object> cluster(
+            String name, String profile, Map<String, Object> settings, List<Map<String, String>> members) {
+        Map<String, Object> cluster = new LinkedHashMap<>();
+        cluster.put("name", name);
+        cluster.put("profile", profile);
+        cluster.putAll(settings);
+        cluster.put("members", members);
+        return cluster;
+    }
+
+    private static String yaml(List<Map<String, Object>> clusters) {
+        DumperOptions options = new DumperOptions();
+        options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+        options.setIndentWithIndicator(true);
+        options.setIndicatorIndent(2);
+        options.setSplitLines(false);
+        return new Yaml(options).dump(Map.of("clusters", clusters)).replace("${", "$${");
+    }
+}
