@@ -5,6 +5,7 @@ import io.quorumwatch.assembly.AgentPulse;
 import io.quorumwatch.assembly.ConfigInForce;
 import io.quorumwatch.assembly.Deployments;
 import io.quorumwatch.assembly.Desks;
+import io.quorumwatch.assembly.FleetAssembly;
 import io.quorumwatch.assembly.Judges;
 import io.quorumwatch.assembly.PushedLog;
 import io.quorumwatch.assembly.Sources;
@@ -23,6 +24,9 @@ import io.quorumwatch.face.web.WebFace;
 import io.quorumwatch.face.web.WebLimits;
 import io.quorumwatch.face.web.WebSettings;
 import io.quorumwatch.face.web.WebSources;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.fleet.transport.FleetTransports;
+import io.quorumwatch.fleet.transport.SubscriberEndpoint;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.DiscoveryFailure;
 import io.quorumwatch.source.discovery.DiscoveryListener;
@@ -75,6 +79,7 @@ public final class Agent extends VerticleBase {
     private final String host;
     private final AgentConfig atStart;
     private final ConfigInForce inForce;
+    private final @Nullable FleetAssembly fleet;
     private final Deployments parts = new Deployments(() -> vertx);
     private Future<Void> started = Future.succeededFuture();
     private boolean stopping;
@@ -105,6 +110,25 @@ public final class Agent extends VerticleBase {
             AgentClock clock,
             WebConfig web,
             List<Routes> routes) {
+        this(
+                config,
+                registry,
+                profiles,
+                clock,
+                web,
+                routes,
+                config.fleet() == null ? null : FleetTransports.create(config.fleet(), clock));
+    }
+
+    /** The transport is null unless the configuration has a fleet. */
+    Agent(
+            AgentConfig config,
+            PrometheusMeterRegistry registry,
+            Profiles profiles,
+            AgentClock clock,
+            WebConfig web,
+            List<Routes> routes,
+            @Nullable FleetTransport transport) {
         this.clock = clock;
         this.web = web;
         host = config.http().host();
@@ -115,6 +139,15 @@ public final class Agent extends VerticleBase {
         pulse = new AgentPulse(clock, this::logs, desks.health(), desks.metrics());
         sources = new Sources(profiles, config.agent().journalDirectory(), () -> vertx.eventBus(), pulse, clock);
         desks.metrics().include(new DetailCollector(sources.details()));
+        inForce = new ConfigInForce(config, plans, desks, judges, sources, pulse);
+        discovery = new MemberDiscovery(
+                cluster -> MemberTerms.of(profiles.profile(cluster).terms()),
+                new Finds(),
+                DiscoverySettings.usual(),
+                clock);
+        fleet = transport == null
+                ? null
+                : new FleetAssembly(transport, profiles, desks, sources, inForce, discovery, clock);
         face = new WebFace(
                 new WebSettings(host, config.http().port(), web, WebLimits.DEFAULT),
                 new WebSources(
@@ -126,12 +159,6 @@ public final class Agent extends VerticleBase {
                         routes,
                         sources.details()),
                 clock);
-        inForce = new ConfigInForce(config, plans, desks, judges, sources, pulse);
-        discovery = new MemberDiscovery(
-                cluster -> MemberTerms.of(profiles.profile(cluster).terms()),
-                new Finds(),
-                DiscoverySettings.usual(),
-                clock);
     }
 
     @Override
@@ -139,6 +166,7 @@ public final class Agent extends VerticleBase {
         BusCodec.registerAll(vertx.eventBus());
         started = ifServing(() -> parts.start(face))
                 .compose(done -> parts.startInOrder(desks.verticles()))
+                .compose(done -> parts.start(new SubscriberEndpoint(atStart, this::health)))
                 .compose(done -> desks.resume())
                 .compose(done -> parts.start(discovery))
                 .compose(done -> discovery.watch(inForce.asked()))
@@ -149,6 +177,7 @@ public final class Agent extends VerticleBase {
                         new PauseWatch(clock, doubt -> vertx.eventBus().publish(Addresses.DOUBT, doubt))))
                 .compose(done -> parts.startInOrder(sources.verticles()))
                 .compose(done -> inForce.begin(desks.remembered()))
+                .compose(done -> fleet == null ? Future.succeededFuture() : fleet.start(context, parts))
                 .compose(done -> ifServing(face::prepare))
                 .onSuccess(done -> logger.atInfo()
                         .addKeyValue("listen", listen())
@@ -213,16 +242,24 @@ public final class Agent extends VerticleBase {
                 () -> started.compose(begun -> ifServing(() -> face.change(nextWeb)))
                         .compose(changed -> {
                             sayWhatNeedsRestart(next, nextWeb);
-                            inForce.ask(next);
-                            return desks.tell(next.notification()).compose(told -> discovery.watch(next));
+                            return apply(next);
                         })
-                        .compose(found -> inForce.isAsked(next) ? inForce.apply(found) : inForce.applied())
                         .onSuccess(scraped -> {
                             desks.reloads().applied();
                             logger.atInfo()
                                     .addKeyValue("clusters", next.clusters().size())
                                     .log("config_reloaded");
                         }));
+    }
+
+    private Future<Void> apply(AgentConfig next) {
+        if (fleet != null) {
+            return desks.tell(next.notification()).compose(told -> fleet.reload(next));
+        }
+        inForce.ask(next);
+        return desks.tell(next.notification())
+                .compose(told -> discovery.watch(next))
+                .compose(found -> inForce.isAsked(next) ? inForce.apply(found) : inForce.applied());
     }
 
     private void sayWhatNeedsRestart(AgentConfig next, WebConfig nextWeb) {
@@ -281,7 +318,8 @@ public final class Agent extends VerticleBase {
             stopping = true;
             logger.atInfo().log("agent_stopping");
             return face.beginShutdown()
-                    .compose(said -> ifServing(this::grace))
+                    .compose(said -> Future.join(
+                            ifServing(this::grace), fleet == null ? Future.succeededFuture() : fleet.handOver()))
                     .compose(over -> parts.stop())
                     .eventually(() -> started);
         });

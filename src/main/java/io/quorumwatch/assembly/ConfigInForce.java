@@ -4,8 +4,11 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.desk.journal.ClusterMemory;
 import io.quorumwatch.desk.journal.Remembered;
+import io.quorumwatch.desk.journal.Untold;
 import io.vertx.core.Future;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +39,9 @@ public final class ConfigInForce {
 
     /** The latest configuration that waits to be applied. It replaces any earlier one, so the queue holds at most one. */
     private @Nullable AgentConfig queued;
+
+    /** The clusters that the queued configuration restarts. */
+    private final Map<String, ClusterMemory> queuedSeeds = new HashMap<>();
 
     /** The changes that are under way; each waits for the one before. */
     private Future<Void> applied = Future.succeededFuture();
@@ -106,6 +112,12 @@ public final class ConfigInForce {
         return applied;
     }
 
+    /** Also starts the seeded clusters from the given state, discarding what is known of them locally. */
+    Future<Void> apply(AgentConfig next, List<ClusterMemory> seeds) {
+        seeds.forEach(seed -> queuedSeeds.put(seed.watched(), seed));
+        return apply(next);
+    }
+
     private Future<Void> applyQueued() {
         AgentConfig next = admit(Objects.requireNonNull(queued));
         queued = null;
@@ -113,7 +125,18 @@ public final class ConfigInForce {
                 .filter(cluster -> !cluster.equals(monitored.get(cluster.name())))
                 .map(ClusterConfig::name)
                 .collect(Collectors.toSet());
-        return desks.present(changed).compose(left -> watch(next, left));
+        if (queuedSeeds.isEmpty()) {
+            return desks.present(changed).compose(left -> watch(next, left));
+        }
+        Map<String, ClusterMemory> seeds = Map.copyOf(queuedSeeds);
+        queuedSeeds.clear();
+        AgentConfig others = next.withClusters(next.clusters().stream()
+                .filter(cluster -> !seeds.containsKey(cluster.name()))
+                .toList());
+        return desks.present(changed).compose(left -> {
+            Remembered seeded = new Remembered(left.until(), seeds.values(), List.of(), Untold.NOTHING);
+            return watch(others, left).transform(stopped -> desks.seed(seeded)).compose(done -> watch(next, seeded));
+        });
     }
 
     private AgentConfig admit(AgentConfig wanted) {

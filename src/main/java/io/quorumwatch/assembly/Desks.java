@@ -50,6 +50,8 @@ public final class Desks {
     private final MetricsBinder metrics;
     private final Notifier notifier;
     private final EventLog log;
+    private final boolean inFleet;
+    private final LocalIncidents localIncidents = new LocalIncidents();
 
     /** @param self the judge of the agent itself */
     public Desks(
@@ -74,7 +76,11 @@ public final class Desks {
                 clock);
         reloads = new ReloadNews(metrics, new OwnPart("config", Condition.CONFIG_RELOAD_FAILED, health, self));
         memberLimit = new OwnPart("members", Condition.MEMBER_LIMIT_EXCEEDED, health, self);
-        incidents = new IncidentDesk(board, journal::keep, clock);
+        inFleet = config.fleet() != null;
+        incidents = new IncidentDesk(board, inFleet ? localIncidents::update : journal::keep, clock);
+        if (inFleet) {
+            incidents.redirect(localIncidents::update);
+        }
         log = new EventLog(names(config));
     }
 
@@ -93,7 +99,15 @@ public final class Desks {
         if (journal.isKept()) {
             journalNews.begin();
         }
-        return notifier.resume(journal.remembered()).compose(told -> incidents.resume(journal.remembered()));
+        return notifier.resume(journal.remembered()).compose(told -> seed(journal.remembered()));
+    }
+
+    /** Makes the clusters that are watched next continue from this state. */
+    Future<Void> seed(Remembered state) {
+        if (inFleet) {
+            state.clusters().forEach(localIncidents::update);
+        }
+        return incidents.resume(state);
     }
 
     /** What that agent has left. */
@@ -111,7 +125,9 @@ public final class Desks {
     /** Listens to these clusters from now on. */
     Future<Void> watch(AgentConfig config) {
         List<WatchPlan> watched = plans.of(config.clusters());
-        notifier.watch(watched);
+        if (!inFleet) {
+            notifier.watch(watched);
+        }
         return Future.join(
                         health.watch(ExpectedCluster.of(watched)),
                         clusters.watch(watched),
@@ -124,6 +140,18 @@ public final class Desks {
     private static List<String> names(AgentConfig config) {
         return Stream.concat(config.clusters().stream().map(ClusterConfig::name), Stream.of(ClusterConfig.AGENT))
                 .toList();
+    }
+
+    LocalIncidents localIncidents() {
+        return localIncidents;
+    }
+
+    Notifier notifier() {
+        return notifier;
+    }
+
+    Journal journal() {
+        return journal;
     }
 
     OwnPart memberLimit() {

@@ -10,6 +10,7 @@ import io.quorumwatch.source.logs.LogFollowers;
 import io.quorumwatch.source.logs.LogSettings;
 import io.quorumwatch.source.logs.LogTally;
 import io.quorumwatch.source.logs.PushDoor;
+import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.MemberScraper;
 import io.quorumwatch.source.scrape.ReaderContext;
@@ -103,6 +104,10 @@ public final class Sources {
     /** The member details that profiles report beside their readings. */
     public DetailBoard details() {
         return readerContext.details();
+    }
+
+    CheckpointExchange checkpoints() {
+        return scraper.checkpoints();
     }
 
     /** What has come of the logs. */

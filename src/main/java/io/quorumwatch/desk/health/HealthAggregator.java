@@ -58,6 +58,7 @@ public final class HealthAggregator extends VerticleBase {
     private long calmNanos = CALM.toNanos();
     private long published = -1;
     private long aliveNanos;
+    private HealthOverlay overlay = own -> own;
 
     /**
      * @param identity what the report says about the agent itself
@@ -69,6 +70,11 @@ public final class HealthAggregator extends VerticleBase {
         ledger = new HealthLedger(identity, clock.wall());
         requests = new ReportRequests(snapshot);
         aliveNanos = clock.nanos();
+    }
+
+    /** Call before deployment. */
+    public void useOverlay(HealthOverlay next) {
+        overlay = next;
     }
 
     @Override
@@ -179,10 +185,11 @@ public final class HealthAggregator extends VerticleBase {
         noticeOwnPause();
         waiting = false;
         long began = clock.nanos();
-        HealthReport report = ledger.report(clock.wall());
+        HealthReport report = overlay.apply(ledger.report(clock.wall()));
         snapshot.show(report);
-        if (ledger.edition() != published) {
-            published = ledger.edition();
+        long edition = ledger.edition() + overlay.edition();
+        if (edition != published) {
+            published = edition;
             vertx.eventBus().publish(Addresses.HEALTH, report);
         }
         shownNanos = clock.nanos();

@@ -126,19 +126,22 @@ public final class HealthLedger {
         if (incident.resolved() || !clusters.containsKey(incident.watched())) {
             incidents.remove(incident.watched());
         } else {
-            incidents.put(
-                    incident.watched(),
-                    Map.of(
-                            "id", incident.id(),
-                            "watched", incident.watched(),
-                            "severity", incident.severity().word(),
-                            "cause", incident.firstCause().cause(),
-                            "likelihood", incident.firstCause().likelihood().word(),
-                            "subjects", incident.firstCause().subjects(),
-                            "next", incident.firstCause().next()));
+            incidents.put(incident.watched(), summaryOf(incident));
         }
         edition++;
         return true;
+    }
+
+    /** Returns an open incident as the report's details list it. */
+    public static Map<String, Object> summaryOf(Incident incident) {
+        return Map.of(
+                "id", incident.id(),
+                "watched", incident.watched(),
+                "severity", incident.severity().word(),
+                "cause", incident.firstCause().cause(),
+                "likelihood", incident.firstCause().likelihood().word(),
+                "subjects", incident.firstCause().subjects(),
+                "next", incident.firstCause().next());
     }
 
     /**

@@ -31,6 +31,7 @@ public final class IncidentBoard {
     private final Deque<Incident> recent = new ArrayDeque<>();
     private final SortedMap<String, List<BlindSpot>> blindSpots = new TreeMap<>();
     private @Nullable Picture picture;
+    private boolean local = true;
 
     /**
      * All incidents at one time.
@@ -67,8 +68,25 @@ public final class IncidentBoard {
         return picture;
     }
 
-    /** Stores the latest state of an open or resolved incident. */
+    /** Returns the blind spots of one cluster. */
+    public synchronized List<BlindSpot> blindSpots(String cluster) {
+        return blindSpots.getOrDefault(cluster, List.of());
+    }
+
+    /** From now on, only {@link #show} changes the incidents. */
+    synchronized void ignoreLocalIncidents() {
+        local = false;
+    }
+
+    /** Shows an incident of this agent's own evaluation. */
     synchronized void update(Incident incident) {
+        if (local) {
+            show(incident);
+        }
+    }
+
+    /** Stores the latest state of an open or resolved incident. */
+    public synchronized void show(Incident incident) {
         if (incident.resolved()) {
             open.remove(incident.watched());
             recent.addFirst(incident);

@@ -48,6 +48,7 @@ public final class IncidentDesk extends VerticleBase {
     private final AgentClock clock;
     private final FollowedClusters clusters;
 
+    private Consumer<Incident> publisher = incident -> vertx.eventBus().publish(Addresses.INCIDENT, incident);
     private boolean reviewing;
     private int turn;
 
@@ -65,6 +66,12 @@ public final class IncidentDesk extends VerticleBase {
         this.board = board;
         this.clock = clock;
         this.clusters = new FollowedClusters(board, this::reviewSoon, journal);
+    }
+
+    /** Sends incident changes to the consumer instead of the board and the bus. Call before deployment. */
+    public void redirect(Consumer<Incident> consumer) {
+        publisher = consumer;
+        board.ignoreLocalIncidents();
     }
 
     @Override
@@ -180,6 +187,6 @@ public final class IncidentDesk extends VerticleBase {
     /** Whoever hears of it finds it on the board. */
     private void tell(List<Incident> news) {
         news.forEach(board::update);
-        news.forEach(incident -> vertx.eventBus().publish(Addresses.INCIDENT, incident));
+        news.forEach(publisher);
     }
 }

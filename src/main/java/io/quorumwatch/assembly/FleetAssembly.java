@@ -1,0 +1,191 @@
+package io.quorumwatch.assembly;
+
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.desk.health.HealthSnapshot;
+import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.face.metrics.FleetCollector;
+import io.quorumwatch.fleet.FleetCoordinator;
+import io.quorumwatch.fleet.FleetHealth;
+import io.quorumwatch.fleet.FleetView;
+import io.quorumwatch.fleet.LocalMonitor;
+import io.quorumwatch.fleet.Observation;
+import io.quorumwatch.fleet.SharedConfig;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.discovery.MemberDiscovery;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.OnContext;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Connects an agent to its fleet, which selects the clusters that it watches. Used on the agent's context unless noted. */
+public final class FleetAssembly {
+
+    private final FleetTransport transport;
+    private final int replicas;
+    private final Desks desks;
+    private final ConfigInForce inForce;
+    private final MemberDiscovery discovery;
+    private final ClusterObserver observer;
+    private final FleetCoordinator coordinator;
+
+    /** The plans of all configured clusters, without discovered members. */
+    private final WatchPlans plans;
+
+    private volatile Map<String, WatchPlan> configuredPlans = Map.of();
+    private AgentConfig config;
+    private Set<String> assigned;
+    private Future<Void> applied = Future.succeededFuture();
+    private @Nullable Context context;
+
+    public FleetAssembly(
+            FleetTransport transport,
+            Profiles profiles,
+            Desks desks,
+            Sources sources,
+            ConfigInForce inForce,
+            MemberDiscovery discovery,
+            AgentClock clock) {
+        this.transport = transport;
+        this.desks = desks;
+        this.inForce = inForce;
+        this.discovery = discovery;
+        config = inForce.asked();
+        replicas = Objects.requireNonNull(config.fleet()).replicas();
+        assigned = config.clusters().stream().map(ClusterConfig::name).collect(Collectors.toSet());
+        plans = new WatchPlans(profiles);
+        observer = new ClusterObserver(desks, new HealthSnapshot(clock.wall()), sources.checkpoints());
+        coordinator =
+                new FleetCoordinator(transport, replicas, Version.TEXT, new Monitor(), sources.checkpoints(), clock);
+        desks.health()
+                .useOverlay(new FleetHealth(
+                        coordinator, () -> desks.board().picture().open(), observer.localHealth(), clock));
+        desks.notifier().useGate(new FleetGate(coordinator, clock));
+        desks.metrics().include(new FleetCollector(this::metrics));
+    }
+
+    /** May be called from any thread. */
+    public FleetTransport transport() {
+        return transport;
+    }
+
+    /** May be called from any thread. */
+    public FleetView view() {
+        return coordinator.view();
+    }
+
+    /** Returns the plans of the configured clusters, whether or not this agent watches them. May be called from any thread. */
+    public Map<String, WatchPlan> configuredPlans() {
+        return configuredPlans;
+    }
+
+    /** Starts joining in the background. The agent must already watch all clusters, which it does until it has joined. */
+    public Future<Void> start(Context agentContext, Deployments parts) {
+        context = agentContext;
+        coordinator.resume(share(config), desks.remembered().clusters());
+        return parts.startInOrder(List.of(coordinator, transport));
+    }
+
+    /** Applies a configuration to the assigned clusters. New clusters start once they are assigned. */
+    public Future<Void> reload(AgentConfig next) {
+        return coordinator.configure(share(next)).compose(shared -> {
+            config = next;
+            return apply(List.of());
+        });
+    }
+
+    /** See {@link FleetCoordinator#handOver}. */
+    public Future<Void> handOver() {
+        return coordinator.handOver();
+    }
+
+    private SharedConfig share(AgentConfig next) {
+        List<WatchPlan> configured = plans.of(next.clusters());
+        // While other agents still watch a removed cluster, its alerts must keep their labels.
+        Map<String, WatchPlan> known = new HashMap<>(configuredPlans);
+        known.keySet().retainAll(view().clusters().keySet());
+        configured.forEach(plan -> known.put(plan.watched(), plan));
+        configuredPlans = Map.copyOf(known);
+        desks.notifier().watch(known.values());
+        return SharedConfig.of(next, replicas, configured);
+    }
+
+    private Future<Void> apply(List<ClusterMemory> seeds) {
+        AgentConfig selected = config.withClusters(config.clusters().stream()
+                .filter(cluster -> assigned.contains(cluster.name()))
+                .toList());
+        applied = applied.transform(previous -> {
+            inForce.ask(selected);
+            return discovery.watch(selected).compose(found -> inForce.apply(found, seeds));
+        });
+        return applied;
+    }
+
+    private FleetCollector.Snapshot metrics() {
+        FleetView view = view();
+        Map<String, Integer> watchers = new HashMap<>();
+        Map<String, Boolean> ready = new HashMap<>();
+        Set<String> cutOff = new HashSet<>();
+        desks.clusterSnapshots().all().keySet().forEach(name -> ready.put(name, false));
+        view.clusters().forEach((name, cluster) -> {
+            watchers.put(name, cluster.watchers().size());
+            cluster.watchers().stream()
+                    .filter(watcher -> watcher.agent().equals(view.self()))
+                    .forEach(own -> {
+                        ready.put(name, own.ready() && !view.joining());
+                        if (own.cutOff()) {
+                            cutOff.add(name);
+                        }
+                    });
+        });
+        int mismatches = (int) view.agents().stream()
+                .filter(agent -> !agent.configDifferences().isEmpty())
+                .count();
+        boolean joined = !view.joining() && (view.agents().size() > 1 || view.problem() == null);
+        return new FleetCollector.Snapshot(view.agents().size(), joined, mismatches, watchers, ready, cutOff);
+    }
+
+    private final class Monitor implements LocalMonitor {
+
+        @Override
+        public @Nullable Observation observe(String cluster) {
+            return observer.observe(cluster);
+        }
+
+        @Override
+        public Future<Void> watch(Set<String> clusters, List<ClusterMemory> seeds) {
+            return OnContext.run(Objects.requireNonNull(context), () -> {
+                assigned = clusters;
+                return apply(seeds).andThen(done -> {
+                    desks.localIncidents().retain(clusters);
+                    // The meters of a cluster that has just arrived missed the opening of its incident.
+                    desks.metrics()
+                            .feed(ledger -> desks.board().picture().open().forEach(ledger::incident));
+                });
+            });
+        }
+
+        @Override
+        public void publish(Incident incident) {
+            desks.board().show(incident);
+            Objects.requireNonNull(context).owner().eventBus().publish(Addresses.INCIDENT, incident);
+        }
+
+        @Override
+        public void persist(ClusterMemory memory) {
+            desks.journal().keep(memory);
+        }
+    }
+}

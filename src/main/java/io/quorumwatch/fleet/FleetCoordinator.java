@@ -1,0 +1,244 @@
+package io.quorumwatch.fleet;
+
+import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.fleet.transport.Membership;
+import io.quorumwatch.source.rpc.CheckpointExchange;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.PollLoop;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs this agent's part of the fleet. Public methods may be called from any thread. */
+public final class FleetCoordinator extends VerticleBase {
+
+    static final Duration INTERVAL = Duration.ofMillis(250);
+    static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Logger logger = LoggerFactory.getLogger(FleetCoordinator.class);
+
+    private final FleetTransport transport;
+    private final int replicas;
+    private final String version;
+    private final LocalMonitor monitor;
+    private final AgentClock clock;
+    private final Replicator replicator;
+    private final CheckpointTransfer checkpoints;
+    private final WatchScheduler scheduler;
+    private final JoinState join = new JoinState();
+    private final Map<String, SharedCluster> clusters = new ConcurrentHashMap<>();
+    private final SortedMap<String, ClusterStatus> statuses = new TreeMap<>();
+    private final Set<String> failing = new HashSet<>();
+    private final Promise<Void> handedOver = Promise.promise();
+    private Map<String, String> settings = Map.of();
+    private Map<String, AgentStatus> agents = Map.of();
+    private @Nullable Long leavingSinceNanos;
+    private @Nullable PollLoop loop;
+    private volatile FleetSnapshot snapshot;
+
+    public FleetCoordinator(
+            FleetTransport transport,
+            int replicas,
+            String version,
+            LocalMonitor monitor,
+            CheckpointExchange exchange,
+            AgentClock clock) {
+        this.transport = transport;
+        this.replicas = replicas;
+        this.version = version;
+        this.monitor = monitor;
+        this.clock = clock;
+        replicator = new Replicator(transport, clock, name -> cluster(name).markChanged());
+        checkpoints = new CheckpointTransfer(transport, exchange, clock);
+        scheduler = new WatchScheduler(monitor, checkpoints, clock);
+        snapshot = new FleetSnapshot(FleetView.initial(transport.self(), replicas), List.of(), clock.nanos(), false);
+    }
+
+    /** Call once before deployment, when the agent watches all configured clusters and has restored the journal. */
+    public void resume(SharedConfig config, Collection<ClusterMemory> journal) {
+        apply(config);
+        journal.forEach(memory -> cluster(memory.watched()).restore(memory));
+        config.clusters().keySet().forEach(name -> cluster(name).resumeWatch(clock.nanos()));
+        scheduler.resume(config.clusters().keySet());
+    }
+
+    @Override
+    public Future<?> start() {
+        listen();
+        loop = new PollLoop(Timers.of(vertx), clock, INTERVAL, this::tick);
+        loop.start(Duration.ZERO);
+        return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<?> stop() {
+        if (loop != null) {
+            loop.stop();
+        }
+        handedOver.tryComplete();
+        return Future.succeededFuture();
+    }
+
+    /** Must complete before a removed cluster is stopped locally, which would otherwise look like its recovery. */
+    public Future<Void> configure(SharedConfig config) {
+        return OnContext.run(context, () -> {
+            apply(config);
+            return Future.succeededFuture();
+        });
+    }
+
+    /** Completes when other agents have taken over all that they can, or after a timeout. */
+    public Future<Void> handOver() {
+        return context == null || handedOver.future().isComplete()
+                ? Future.succeededFuture()
+                : OnContext.run(context, this::leave);
+    }
+
+    public FleetView view() {
+        return snapshot.view();
+    }
+
+    /** Whether the incidents published on this agent are up to date. */
+    public boolean mayNotify() {
+        FleetSnapshot current = snapshot;
+        return current.mayNotify() && !current.isExpired(clock.nanos());
+    }
+
+    /** Returns null if this agent does not notify for the cluster. */
+    public @Nullable Deliveries deliveries(String cluster) {
+        SharedCluster shared = clusters.get(cluster);
+        return shared == null ? null : shared.deliveries();
+    }
+
+    FleetSnapshot snapshot() {
+        return snapshot;
+    }
+
+    void listen() {
+        replicator.listen();
+        checkpoints.listen();
+    }
+
+    void apply(SharedConfig config) {
+        settings = config.settings();
+        Set<String> names = new HashSet<>(clusters.keySet());
+        names.addAll(config.clusters().keySet());
+        names.forEach(name -> cluster(name).configure(config.clusters().get(name)));
+    }
+
+    Future<Void> leave() {
+        if (leavingSinceNanos == null) {
+            leavingSinceNanos = clock.nanos();
+        }
+        return handedOver.future();
+    }
+
+    void tick() {
+        long nanos = clock.nanos();
+        Membership membership = transport.membership();
+        // After a pause, all copies are outdated, however recently their messages were read.
+        SortedMap<String, AgentStatus> live =
+                replicator.retainLive(snapshot.isExpired(nanos) ? Set.of() : membership.agents());
+        join.update(
+                nanos - snapshot.nanos(),
+                membership,
+                live.keySet(),
+                join.joining() && clusters.values().stream().anyMatch(SharedCluster::hasOpenIncident));
+        AgentStatus own = new AgentStatus(
+                version, join.joining(), leavingSinceNanos != null, Set.copyOf(live.keySet()), settings);
+        live.put(transport.self(), own);
+        if (!live.keySet().equals(agents.keySet())) {
+            logger.atInfo()
+                    .addKeyValue("agents", String.join(",", live.keySet()))
+                    .log("fleet_agents_changed");
+        }
+        if (!live.equals(agents)) {
+            agents = live;
+            clusters.values().forEach(SharedCluster::markChanged);
+        }
+        Instant now = clock.wall();
+        clusters.forEach((name, cluster) -> update(name, cluster, now, nanos));
+        snapshot = snapshot(membership, nanos);
+        scheduler.apply(clusters);
+        if (leavingSinceNanos != null
+                && (join.joining()
+                        || nanos - leavingSinceNanos >= HANDOVER_TIMEOUT.toNanos()
+                        || clusters.values().stream().noneMatch(SharedCluster::awaitsHandover))) {
+            handedOver.tryComplete();
+        }
+        replicator.publish(own);
+        checkpoints.copy(clusters);
+    }
+
+    /** A fault in one cluster must not stop the notifications of the others. */
+    private void update(String name, SharedCluster cluster, Instant now, long nanos) {
+        try {
+            if (cluster.needsUpdate()) {
+                replicator.log().put(name, cluster.update(agents, replicator.entries(name), now, nanos));
+                statuses.compute(name, (key, before) -> cluster.isRemoved() ? null : cluster.status());
+                failing.remove(name);
+            } else if (cluster.isExpired(nanos)) {
+                clusters.remove(name);
+                statuses.remove(name);
+                replicator.forget(name);
+                cluster.close(now);
+            }
+        } catch (RuntimeException e) {
+            // Withdrawing the entry makes the other agents take over.
+            replicator.log().put(name, ClusterEntry.EMPTY);
+            statuses.computeIfPresent(
+                    name, (key, old) -> new ClusterStatus(old.view(), null, old.critical(), old.differing()));
+            if (failing.add(name)) {
+                logger.atError().addKeyValue("cluster_id", name).setCause(e).log("fleet_update_failed");
+            }
+        }
+    }
+
+    private FleetSnapshot snapshot(Membership membership, long nanos) {
+        SortedMap<String, FleetView.Cluster> views = new TreeMap<>();
+        statuses.forEach((name, status) -> views.put(name, status.view()));
+        FleetView view = new FleetView(
+                transport.self(),
+                replicas,
+                join.joining(),
+                problem(membership),
+                FleetSnapshot.agents(agents, settings, statuses.values(), replicator::age),
+                Collections.unmodifiableSortedMap(views));
+        return new FleetSnapshot(
+                view,
+                List.copyOf(statuses.values()),
+                nanos,
+                !join.joining() && !snapshot.view().joining());
+    }
+
+    private @Nullable String problem(Membership membership) {
+        String cause = membership.problem() == null ? replicator.error() : membership.problem();
+        if (agents.size() >= membership.expected()) {
+            return cause;
+        }
+        return (agents.size() == 1 ? "watching alone: " : "") + agents.size() + " of " + membership.expected()
+                + " agents connected" + (cause == null ? "" : "; " + cause);
+    }
+
+    private SharedCluster cluster(String name) {
+        return clusters.computeIfAbsent(
+                name, key -> new SharedCluster(key, transport.self(), replicas, monitor, clock.nanos()));
+    }
+}

@@ -1,0 +1,82 @@
+package io.quorumwatch.fleet;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.Verdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** This agent's copy of a cluster's shared incident, and what it has published of it locally. */
+final class IncidentReplica {
+
+    private @Nullable SharedIncident current;
+    private @Nullable String publishedVersion;
+    private boolean stale;
+
+    /** Incidents that subscribers know as open, by id. There are several after a split has healed. */
+    private final Map<String, Incident> publishedOpen = new LinkedHashMap<>();
+
+    @Nullable
+    SharedIncident current() {
+        return current;
+    }
+
+    void set(@Nullable SharedIncident next) {
+        current = next;
+    }
+
+    void restore(Incident open, List<Verdict> verdicts) {
+        current = new SharedIncident(open, 0, "", verdicts, List.of());
+        publishedOpen.put(open.id(), open);
+    }
+
+    /** Makes the next {@link #merge} prefer any later incident, because this agent may have missed the resolution of its own. */
+    void markStale() {
+        stale = true;
+    }
+
+    void merge(List<SharedIncident> copies) {
+        SharedIncident theirs = copies.stream().reduce(SharedIncident::merge).orElse(null);
+        if (theirs != null) {
+            if (current == null) {
+                current = theirs;
+            } else if (stale && theirs.id().compareTo(current.id()) > 0) {
+                current = theirs.withClosed(current.id());
+            } else {
+                current = current.merge(theirs);
+            }
+        }
+        stale = false;
+    }
+
+    /** Returns what has changed since the last call. */
+    List<Incident> takeChanges() {
+        SharedIncident shared = current;
+        if (shared == null || shared.version().equals(publishedVersion)) {
+            return List.of();
+        }
+        publishedVersion = shared.version();
+        Incident incident = shared.incident();
+        boolean wasOpen = !publishedOpen.isEmpty();
+        publishedOpen.keySet().removeIf(shared::hasClosed);
+        if (shared.open()) {
+            Incident change = publishedOpen.isEmpty() ? incident : incident.in(IncidentState.CHANGED);
+            publishedOpen.put(incident.id(), incident);
+            return List.of(change);
+        }
+        if (!wasOpen) {
+            return List.of();
+        }
+        // Superseded ids resolve only now: they share the deduplication key of the surviving incident.
+        List<Incident> changes = new ArrayList<>(List.of(incident));
+        publishedOpen
+                .values()
+                .forEach(superseded ->
+                        changes.add(superseded.closed(incident.at().plusMillis(changes.size()))));
+        publishedOpen.clear();
+        return changes;
+    }
+}

@@ -1,0 +1,175 @@
+package io.quorumwatch.fleet;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Topic;
+import io.quorumwatch.time.Instants;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges the opinions on one cluster into its shared incident.
+ *
+ * <p>Any ready agent can open an incident. An agent that sees nothing wrong may merely have started late, so an open incident changes only
+ * while some agent {@linkplain #accountsFor accounts for} it, and resolves only when no agent reports it any more.
+ */
+final class IncidentRules {
+
+    private IncidentRules() {}
+
+    /** Returns the next state, or {@code current} if nothing changed. Earlier opinions win ties. */
+    static @Nullable SharedIncident next(@Nullable SharedIncident current, Collection<Opinion> all, Instant now) {
+        if (current != null && isOrphaned(current, all)) {
+            return current;
+        }
+        List<Opinion> opinions = usable(current, all);
+        Opinion best = null;
+        Incident content = null;
+        for (Opinion opinion : opinions) {
+            Incident open = opinion.open();
+            if (open != null && (content == null || exceeds(open, content))) {
+                best = opinion;
+                content = open;
+            }
+        }
+        if (best == null || content == null) {
+            return current == null || !current.open()
+                    ? current
+                    : resolve(current, conclusion(current, opinions.get(0)), now);
+        }
+        if (current == null || !current.open()) {
+            return new SharedIncident(
+                    change(content, content, IncidentState.OPENED, after(current, now)),
+                    0,
+                    best.watch(),
+                    best.verdicts(),
+                    current == null ? List.of() : current.closed());
+        }
+        Incident before = current.incident();
+        boolean same = essentials(before).equals(essentials(content));
+        if (same && best.watch().equals(current.source()) && best.verdicts().equals(current.verdicts())) {
+            return current;
+        }
+        return new SharedIncident(
+                same ? before : change(before, content, IncidentState.CHANGED, after(current, now)),
+                current.revision() + 1,
+                best.watch(),
+                best.verdicts(),
+                current.closed());
+    }
+
+    /** Whether the incident is open and no agent can tell when it ends. An owner must then inherit its verdicts. */
+    static boolean isOrphaned(SharedIncident current, Collection<Opinion> opinions) {
+        return current.open() && usable(current, opinions).stream().noneMatch(opinion -> accountsFor(opinion, current));
+    }
+
+    static SharedIncident resolve(SharedIncident current, Incident content, Instant now) {
+        Instant at = after(current, now);
+        Incident resolved =
+                change(current.incident(), content, IncidentState.CHANGED, at).closed(at);
+        return new SharedIncident(resolved, current.revision() + 1, current.source(), List.of(), current.closed())
+                .withClosed(current.id());
+    }
+
+    /** Leaves out agents that are warming up or still report a resolved incident. The current source comes first. */
+    private static List<Opinion> usable(@Nullable SharedIncident current, Collection<Opinion> opinions) {
+        Stream<Opinion> ready = opinions.stream().filter(Opinion::ready);
+        if (current == null) {
+            return ready.toList();
+        }
+        return ready.filter(opinion -> {
+                    Incident open = opinion.open();
+                    return open == null || !(current.hasClosed(opinion.partOf()) || current.hasClosed(open.id()));
+                })
+                .sorted(Comparator.comparing(opinion -> !opinion.watch().equals(current.source())))
+                .toList();
+    }
+
+    /** Whether the agent has all of the incident's conditions firing, or had them and could see them clear. */
+    private static boolean accountsFor(Opinion opinion, SharedIncident current) {
+        Incident open = opinion.open();
+        boolean hadThem =
+                opinion.watch().equals(current.source()) || current.version().equals(opinion.inherited());
+        return (hadThem && !opinion.cutOff()) || (open != null && covers(open, current.incident()));
+    }
+
+    /** The source's own resolution has the final causes. */
+    private static Incident conclusion(SharedIncident current, Opinion first) {
+        Incident resolved = first.incident();
+        return resolved != null && first.watch().equals(current.source()) ? resolved : current.incident();
+    }
+
+    private static boolean exceeds(Incident one, Incident other) {
+        int difference = urgency(one).compareTo(urgency(other));
+        return difference > 0 || (difference == 0 && covers(one, other) && !covers(other, one));
+    }
+
+    /** Conditions inside a maintenance window must not displace those that notify. */
+    private static Severity urgency(Incident incident) {
+        return incident.conditions().stream()
+                .filter(IncidentCondition::unplanned)
+                .map(IncidentCondition::severity)
+                .max(Comparator.naturalOrder())
+                .orElse(Severity.INFO);
+    }
+
+    /** Whether everything that fires in {@code other} fires at least as severely in {@code one}. */
+    static boolean covers(@Nullable Incident one, Incident other) {
+        Map<Topic, Severity> severities = new HashMap<>();
+        if (one != null) {
+            firing(one).forEach(each -> severities.put(each.topic(), each.severity()));
+        }
+        return firing(other)
+                .allMatch(each ->
+                        severities.getOrDefault(each.topic(), Severity.INFO).compareTo(each.severity()) >= 0);
+    }
+
+    private static Stream<IncidentCondition> firing(Incident incident) {
+        return incident.conditions().stream().filter(IncidentCondition::firing);
+    }
+
+    /** What warrants a notification. Times and evidence values differ between agents that see the same fault. */
+    private static List<Object> essentials(Incident incident) {
+        return List.of(
+                incident.severity(),
+                firing(incident)
+                        .map(each -> Arrays.asList(each.topic(), each.severity(), each.heldBackBy()))
+                        .collect(Collectors.toSet()),
+                incident.causes().stream()
+                        .map(each -> List.of(
+                                each.cause(), each.likelihood(), each.subjects(), each.recovered(), each.next()))
+                        .toList());
+    }
+
+    static Incident change(Incident identity, Incident content, IncidentState state, Instant at) {
+        return new Incident(
+                identity.watched(),
+                identity.id(),
+                state,
+                at,
+                identity.openedAt(),
+                null,
+                content.severity(),
+                content.conditions(),
+                content.causes());
+    }
+
+    /** Times identify changes, so they must survive JSON and increase even if the agents' clocks differ. */
+    private static Instant after(@Nullable SharedIncident current, Instant now) {
+        return (current == null
+                        ? now
+                        : Instants.later(now, current.incident().at().plusMillis(1)))
+                .truncatedTo(ChronoUnit.MILLIS);
+    }
+}

@@ -1,0 +1,251 @@
+package io.quorumwatch.fleet;
+
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.desk.journal.ClusterMemory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** One cluster of the fleet, whether or not this agent watches it. Confined to the coordinator's context unless noted. */
+final class SharedCluster {
+
+    /** How long a cluster is remembered when no live agent has it configured. */
+    static final Duration RETENTION = Duration.ofMinutes(15);
+
+    private final String name;
+    private final String self;
+    private final int replicas;
+    private final LocalMonitor monitor;
+    private final Ownership ownership;
+    private final IncidentReplica incident = new IncidentReplica();
+    private final AtomicBoolean changed = new AtomicBoolean(true);
+    private final Deliveries deliveries = new Deliveries(this::markChanged);
+
+    /** Includes agents that are gone: losing an agent must not look like removing its clusters. */
+    private final Map<String, ClusterSpec> configuredBy = new HashMap<>();
+
+    private @Nullable ClusterSpec spec;
+    private SortedMap<String, ClusterSpec> specs = new TreeMap<>();
+    private Map<String, AgentStatus> agents = Map.of();
+    private Assignment assignment = Assignment.NONE;
+    private Map<String, Opinion> opinions = Map.of();
+    private List<Verdict> persisted = List.of();
+    private long configuredNanos;
+    private volatile boolean notifies;
+
+    SharedCluster(String name, String self, int replicas, LocalMonitor monitor, long nanos) {
+        this.name = name;
+        this.self = self;
+        this.replicas = replicas;
+        this.monitor = monitor;
+        ownership = new Ownership(name, self);
+        configuredNanos = nanos;
+    }
+
+    void configure(@Nullable ClusterSpec next) {
+        spec = next;
+        if (next == null) {
+            ownership.release();
+        } else {
+            notifies = true;
+        }
+        markChanged();
+    }
+
+    void restore(ClusterMemory memory) {
+        persisted = memory.standing();
+        if (memory.open() != null) {
+            incident.restore(memory.open(), memory.standing());
+        }
+    }
+
+    void resumeWatch(long nanos) {
+        ownership.resume(incident.current(), nanos);
+    }
+
+    /** May be called from any thread. */
+    void markChanged() {
+        changed.set(true);
+    }
+
+    /** Clusters that other agents watch cost nothing until a message changes them. */
+    boolean needsUpdate() {
+        return changed.getAndSet(false) || ownership.watch() != null;
+    }
+
+    /**
+     * Re-evaluates the cluster and returns the entry to replicate.
+     *
+     * @param live all live agents, including this one
+     * @param entries the entries of the others
+     */
+    ClusterEntry update(
+            Map<String, AgentStatus> live, SortedMap<String, ClusterEntry> entries, Instant now, long nanos) {
+        assign(live, entries, nanos);
+        Map<String, Opinion> peers = new LinkedHashMap<>();
+        entries.forEach((agent, entry) -> {
+            entry.receipts().forEach(deliveries::add);
+            if (entry.opinion() != null) {
+                peers.put(agent, entry.opinion());
+            }
+        });
+        boolean joining = status(self).joining();
+        if (joining) {
+            incident.markStale();
+        } else {
+            incident.merge(entries.values().stream()
+                    .map(ClusterEntry::incident)
+                    .filter(Objects::nonNull)
+                    .toList());
+        }
+        Watch watch = ownership.watch();
+        if (watch != null) {
+            watch.observe(monitor.observe(name), peers.values(), incident.current(), now, nanos);
+        }
+        if (!joining && spec != null && (watch != null || !status(self).leaving())) {
+            ownership.update(assignment.owners(), peers, incident.current(), now, nanos);
+        }
+        Opinion own = ownership.opinion();
+        opinions = new TreeMap<>(peers);
+        if (own != null) {
+            opinions.put(self, own);
+        }
+        if (joining) {
+            return new ClusterEntry(spec, null, null, Map.of());
+        }
+        int rank = notifiers().indexOf(self);
+        if (rank == 0) {
+            mergeOpinions(now);
+        }
+        publish(rank, own, now);
+        boolean relay = rank == 0 || ownership.watch() != null;
+        return new ClusterEntry(spec, own, relay ? incident.current() : null, deliveries.receipts(relay));
+    }
+
+    private void assign(Map<String, AgentStatus> live, Map<String, ClusterEntry> entries, long nanos) {
+        SortedMap<String, ClusterSpec> next = new TreeMap<>();
+        for (String agent : live.keySet()) {
+            ClusterSpec configured = agent.equals(self)
+                    ? spec
+                    : entries.getOrDefault(agent, ClusterEntry.EMPTY).spec();
+            if (configured != null) {
+                next.put(agent, configured);
+            }
+        }
+        if (!specs.isEmpty()) {
+            configuredNanos = nanos;
+        }
+        if (!next.equals(specs) || !live.equals(agents)) {
+            specs = next;
+            assignment = Assignment.of(live, next, replicas);
+            configuredBy.keySet().removeIf(agent -> !next.isEmpty() || live.containsKey(agent));
+            configuredBy.putAll(next);
+        }
+        agents = live;
+    }
+
+    /** This agent relies only on agents that receive its opinion. */
+    private List<String> notifiers() {
+        return assignment.ranking().stream()
+                .filter(agent -> agent.equals(self)
+                        || (!status(agent).joining() && status(agent).peers().contains(self)))
+                .toList();
+    }
+
+    private void mergeOpinions(Instant now) {
+        SharedIncident current = incident.current();
+        incident.set(
+                current != null && current.open() && isRemoved()
+                        ? IncidentRules.resolve(current, current.incident(), now)
+                        : IncidentRules.next(current, opinions.values(), now));
+    }
+
+    private void publish(int rank, @Nullable Opinion own, Instant now) {
+        SharedIncident current = incident.current();
+        deliveries.update(current == null ? null : current.incident(), rank);
+        if (isRemoved() && current != null && !current.open()) {
+            // After a rolling restart that removed the cluster, no agent has ever had it configured.
+            notifies = true;
+        }
+        List<Verdict> local = own == null ? List.of() : own.verdicts();
+        List<Verdict> verdicts = current != null && current.open() ? current.verdicts() : local;
+        if (!verdicts.equals(persisted)) {
+            persisted = verdicts;
+            monitor.persist(new ClusterMemory(name, Set.of(), now, null, verdicts));
+        }
+        incident.takeChanges().forEach(monitor::publish);
+    }
+
+    private AgentStatus status(String agent) {
+        return Objects.requireNonNull(agents.get(agent));
+    }
+
+    boolean isRemoved() {
+        return configuredBy.isEmpty();
+    }
+
+    boolean isExpired(long nanos) {
+        return specs.isEmpty() && nanos - configuredNanos >= RETENTION.toNanos();
+    }
+
+    /** Ends the incident of an expired cluster locally. Only an agent that has itself removed the cluster notifies of that. */
+    void close(Instant now) {
+        configuredBy.clear();
+        mergeOpinions(now);
+        incident.takeChanges().forEach(monitor::publish);
+    }
+
+    boolean hasOpenIncident() {
+        SharedIncident current = incident.current();
+        return current != null && current.open();
+    }
+
+    /** Whether this agent still watches the cluster although another one can take over. */
+    boolean awaitsHandover() {
+        return ownership.watch() != null
+                && assignment.owners().stream().anyMatch(owner -> !status(owner).leaving());
+    }
+
+    @Nullable
+    Watch watch() {
+        return ownership.watch();
+    }
+
+    /** Returns null if this agent does not notify for the cluster. May be called from any thread. */
+    @Nullable
+    Deliveries deliveries() {
+        return notifies ? deliveries : null;
+    }
+
+    /** Returns the agent whose checkpoint this agent should copy, because it is next in line; or null. */
+    @Nullable
+    String checkpointSource() {
+        String agent = spec != null && watch() == null && assignment.isSuccessor(self)
+                ? Ownership.predecessor(opinions)
+                : null;
+        return agent != null && Objects.requireNonNull(opinions.get(agent)).checkpointed() ? agent : null;
+    }
+
+    ClusterStatus status() {
+        List<String> differing = agents.keySet().stream()
+                .filter(agent -> !Objects.equals(specs.get(agent), spec))
+                .toList();
+        return ClusterStatus.of(
+                name,
+                self,
+                assignment.owners(),
+                notifiers().get(0),
+                opinions,
+                configuredBy.values().stream().anyMatch(ClusterSpec::critical),
+                differing);
+    }
+}

@@ -1,0 +1,87 @@
+package io.quorumwatch.fleet;
+
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ClusterOptions;
+import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.Urls;
+import io.quorumwatch.config.UserProfile;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part of a configuration that should be equal on all agents. It holds no secrets.
+ *
+ * @param settings fingerprints by configuration key
+ */
+public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec> clusters) {
+
+    /** Describes a configuration before discovery. File paths and credentials may differ between hosts, so they are not compared. */
+    public static SharedConfig of(AgentConfig config, int replicas, List<WatchPlan> plans) {
+        Map<String, Set<String>> pins = new HashMap<>();
+        for (WatchPlan plan : plans) {
+            pins.computeIfAbsent(group(plan), group -> new TreeSet<>())
+                    .addAll(plan.cluster().options().agents());
+        }
+        Map<String, ClusterSpec> clusters = new HashMap<>();
+        for (WatchPlan plan : plans) {
+            String group = group(plan);
+            clusters.put(
+                    plan.watched(),
+                    new ClusterSpec(
+                            group, pins.getOrDefault(group, Set.of()), plan.critical(), fingerprint(plan.cluster())));
+        }
+        return new SharedConfig(
+                Map.of(
+                        "fleet.replicas",
+                        String.valueOf(replicas),
+                        "notify",
+                        fingerprint(config.notification()),
+                        "maintenance",
+                        digest(config.maintenance().stream())),
+                clusters);
+    }
+
+    private static String group(WatchPlan plan) {
+        return plan.universe() == null ? plan.watched() : "universe/" + plan.universe();
+    }
+
+    private static String fingerprint(AgentConfig.NotifySettings settings) {
+        return digest(settings.receivers().stream()
+                .map(each -> each.kind() + " " + Urls.redact(each.url()) + " " + each.minSeverity()));
+    }
+
+    private static String fingerprint(ClusterConfig cluster) {
+        UserProfile profile = cluster.userProfile();
+        DiscoverConfig discover = cluster.discover();
+        ClusterOptions options = cluster.options();
+        return digest(Stream.of(Arrays.asList(
+                cluster.profile(),
+                profile == null ? null : digest(profile.files().stream().map(UserProfile.File::text)),
+                cluster.pollEvery(),
+                cluster.scrapeTimeout(),
+                cluster.critical(),
+                cluster.parameters().values(),
+                digest(cluster.thresholds().entrySet().stream()),
+                digest(cluster.members().stream()
+                        .map(member -> member.name() + " " + member.role() + " " + member.displayUrl())),
+                discover == null ? null : discover.dnsName() + ":" + discover.dnsPort(),
+                options.probeEvery(),
+                options.notReadyOnPage(),
+                digest(options.labels().entrySet().stream()),
+                digest(options.agents().stream()))));
+    }
+
+    /** Ignores the order of the items. */
+    private static String digest(Stream<?> items) {
+        return Long.toHexString(
+                Assignment.hash(items.map(Object::toString).sorted().collect(Collectors.joining("\n"))));
+    }
+}

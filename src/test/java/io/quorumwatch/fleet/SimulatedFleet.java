@@ -1,0 +1,214 @@
+package io.quorumwatch.fleet;
+
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.desk.health.HealthSnapshot;
+import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.fleet.transport.InMemoryFleet;
+import io.quorumwatch.source.rpc.CheckpointExchange;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.VirtualTime;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Real coordinators on an in-memory network and a virtual clock, with modelled watchers and one receiver. The agents' wall clocks differ. */
+final class SimulatedFleet {
+
+    static final String KV = "kv";
+
+    final VirtualTime time = new VirtualTime();
+    final InMemoryFleet network = new InMemoryFleet();
+    final Map<String, Node> nodes = new TreeMap<>();
+    final Set<String> faults = new HashSet<>();
+    final List<Incident> received = new ArrayList<>();
+    private final int replicas;
+
+    SimulatedFleet(int replicas) {
+        this.replicas = replicas;
+        List.of("a", "b", "c").forEach(name -> start(name, List.of()));
+        run(5);
+    }
+
+    static SharedConfig config(String fingerprint, String... clusters) {
+        return new SharedConfig(
+                Map.of(),
+                Stream.of(clusters)
+                        .collect(Collectors.toMap(
+                                name -> name, name -> new ClusterSpec(name, Set.of(), true, fingerprint))));
+    }
+
+    void start(String name, List<ClusterMemory> journal) {
+        nodes.put(name, new Node(name, journal));
+    }
+
+    void kill(Node node) {
+        nodes.remove(node.name);
+        network.leave(node.name);
+    }
+
+    void run(int seconds) {
+        for (long i = Duration.ofSeconds(seconds).dividedBy(FleetCoordinator.INTERVAL); i > 0; i--) {
+            time.advance(FleetCoordinator.INTERVAL);
+            nodes.values().stream().filter(node -> !node.frozen).forEach(Node::tick);
+        }
+    }
+
+    /** Returns the agent at this position in the ranking of {@link #KV}. */
+    Node ranked(int rank) {
+        return nodes.values().stream()
+                .sorted(Comparator.comparingLong(node -> Assignment.hash(KV + "\n" + node.name)))
+                .toList()
+                .get(rank);
+    }
+
+    List<Node> watching() {
+        return nodes.values().stream()
+                .filter(node -> !node.frozen && node.watchers.containsKey(KV))
+                .toList();
+    }
+
+    List<IncidentState> notifications() {
+        return received.stream().map(Incident::state).toList();
+    }
+
+    final class Node implements LocalMonitor, AgentClock {
+
+        final String name;
+        final FleetTransport transport;
+        final FleetCoordinator coordinator;
+        final Set<String> ownFaults = new HashSet<>();
+        final List<Incident> published = new ArrayList<>();
+        final CheckpointExchange checkpoints = new CheckpointExchange();
+        boolean reachesReceiver = true;
+        boolean checkpointed;
+        private boolean frozen;
+        private final Map<String, ModelWatcher> watchers = new HashMap<>();
+        private final Deque<Incident> outbox = new ArrayDeque<>();
+        private List<Verdict> persisted = List.of();
+
+        Node(String name, List<ClusterMemory> journal) {
+            this.name = name;
+            transport = network.join(name);
+            coordinator = new FleetCoordinator(transport, replicas, "test", this, checkpoints, this);
+            watchers.put(
+                    KV,
+                    new ModelWatcher(
+                            journal.isEmpty()
+                                    ? new ClusterMemory(KV, Set.of(), wall(), null, List.of())
+                                    : journal.get(0),
+                            wall()));
+            coordinator.resume(config("", KV), journal);
+            coordinator.listen();
+        }
+
+        void freeze() {
+            frozen = true;
+            network.freeze(name);
+        }
+
+        void thaw() {
+            frozen = false;
+            network.thaw(name);
+        }
+
+        @Nullable
+        Incident open() {
+            Incident last = published.isEmpty() ? null : published.get(published.size() - 1);
+            return last == null || last.resolved() ? null : last;
+        }
+
+        @Nullable
+        String openId() {
+            Incident open = open();
+            return open == null ? null : open.id();
+        }
+
+        List<ClusterMemory> journal() {
+            return List.of(new ClusterMemory(KV, Set.of(), wall(), open(), persisted));
+        }
+
+        /** The health that this agent derives from the other agents alone. */
+        HealthReport health() {
+            HealthSnapshot local = new HealthSnapshot(wall());
+            return new FleetHealth(coordinator, List::of, local, this).apply(local.report());
+        }
+
+        private void tick() {
+            deliver();
+            coordinator.tick();
+        }
+
+        private void deliver() {
+            while (coordinator.mayNotify() && !outbox.isEmpty()) {
+                Incident change = outbox.element();
+                Deliveries deliveries = coordinator.deliveries(change.watched());
+                if (deliveries != null && !deliveries.isObsolete("hook", change)) {
+                    if (!deliveries.isDue("hook", nanos()) || !reachesReceiver) {
+                        return;
+                    }
+                    received.add(change);
+                    deliveries.delivered("hook", change);
+                }
+                outbox.remove();
+            }
+        }
+
+        @Override
+        public @Nullable Observation observe(String cluster) {
+            Set<String> visible = new HashSet<>(faults);
+            visible.addAll(ownFaults);
+            ModelWatcher watcher = watchers.get(cluster);
+            return watcher == null ? null : watcher.scrape(visible, checkpointed, wall());
+        }
+
+        @Override
+        public Future<Void> watch(Set<String> clusters, List<ClusterMemory> seeds) {
+            watchers.keySet().retainAll(clusters);
+            seeds.forEach(seed -> watchers.put(seed.watched(), new ModelWatcher(seed, wall())));
+            return Future.succeededFuture();
+        }
+
+        @Override
+        public void publish(Incident incident) {
+            published.add(incident);
+            outbox.add(incident);
+        }
+
+        @Override
+        public void persist(ClusterMemory memory) {
+            persisted = memory.standing();
+        }
+
+        @Override
+        public Instant wall() {
+            return time.wall().plusMillis(1111L * name.charAt(0));
+        }
+
+        @Override
+        public long nanos() {
+            return time.nanos();
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+}
