@@ -6,8 +6,8 @@ import io.quorumwatch.assembly.ConfigInForce;
 import io.quorumwatch.assembly.Deployments;
 import io.quorumwatch.assembly.Desks;
 import io.quorumwatch.assembly.FleetAssembly;
+import io.quorumwatch.assembly.HttpAssembly;
 import io.quorumwatch.assembly.Judges;
-import io.quorumwatch.assembly.PushedLog;
 import io.quorumwatch.assembly.Sources;
 import io.quorumwatch.assembly.WatchPlans;
 import io.quorumwatch.bus.Addresses;
@@ -17,13 +17,8 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.face.metrics.DetailCollector;
-import io.quorumwatch.face.metrics.MetricsHandler;
-import io.quorumwatch.face.web.LogIntake;
 import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.face.web.WebFace;
-import io.quorumwatch.face.web.WebLimits;
-import io.quorumwatch.face.web.WebSettings;
-import io.quorumwatch.face.web.WebSources;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.FleetTransports;
 import io.quorumwatch.fleet.transport.SubscriberEndpoint;
@@ -34,7 +29,6 @@ import io.quorumwatch.source.discovery.DiscoverySettings;
 import io.quorumwatch.source.discovery.MemberDiscovery;
 import io.quorumwatch.source.discovery.MemberTerms;
 import io.quorumwatch.source.logs.LogTally;
-import io.quorumwatch.source.logs.PushDoor;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
@@ -72,6 +66,7 @@ public final class Agent extends VerticleBase {
     private final Desks desks;
     private final Judges judges;
     private final AgentPulse pulse;
+    private final HttpAssembly http;
     private final WebFace face;
     private final Sources sources;
     private final MemberDiscovery discovery;
@@ -135,7 +130,7 @@ public final class Agent extends VerticleBase {
         atStart = config.withClusters(List.of());
         WatchPlans plans = new WatchPlans(profiles);
         judges = new Judges(clock);
-        desks = new Desks(config, plans, registry, judges.self(), clock);
+        desks = new Desks(config, plans, registry, judges.self(), transport, clock);
         pulse = new AgentPulse(clock, this::logs, desks.health(), desks.metrics());
         sources = new Sources(profiles, config.agent().journalDirectory(), () -> vertx.eventBus(), pulse, clock);
         desks.metrics().include(new DetailCollector(sources.details()));
@@ -148,17 +143,8 @@ public final class Agent extends VerticleBase {
         fleet = transport == null
                 ? null
                 : new FleetAssembly(transport, profiles, desks, sources, inForce, discovery, clock);
-        face = new WebFace(
-                new WebSettings(host, config.http().port(), web, WebLimits.DEFAULT),
-                new WebSources(
-                        desks.snapshot(),
-                        desks.clusterSnapshots(),
-                        desks.board(),
-                        new MetricsHandler(desks.metrics()),
-                        this::pushed,
-                        routes,
-                        sources.details()),
-                clock);
+        http = new HttpAssembly(config, web, routes, desks, sources, fleet == null ? null : fleet.sources(), clock);
+        face = http.face();
     }
 
     @Override
@@ -177,6 +163,7 @@ public final class Agent extends VerticleBase {
                         new PauseWatch(clock, doubt -> vertx.eventBus().publish(Addresses.DOUBT, doubt))))
                 .compose(done -> parts.startInOrder(sources.verticles()))
                 .compose(done -> inForce.begin(desks.remembered()))
+                .compose(done -> parts.startTogether(http.services()))
                 .compose(done -> fleet == null ? Future.succeededFuture() : fleet.start(context, parts))
                 .compose(done -> ifServing(face::prepare))
                 .onSuccess(done -> logger.atInfo()
@@ -204,11 +191,6 @@ public final class Agent extends VerticleBase {
     /** What {@code /health} shows at present. May be called from any thread. */
     public HealthReport health() {
         return desks.snapshot().report();
-    }
-
-    private LogIntake.@Nullable Log pushed(String cluster, String member) {
-        PushDoor door = sources.door(cluster, member);
-        return door == null ? null : new PushedLog(door);
     }
 
     private LogTally.Sum logs() {
@@ -242,6 +224,7 @@ public final class Agent extends VerticleBase {
                 () -> started.compose(begun -> ifServing(() -> face.change(nextWeb)))
                         .compose(changed -> {
                             sayWhatNeedsRestart(next, nextWeb);
+                            http.reload(next);
                             return apply(next);
                         })
                         .onSuccess(scraped -> {

@@ -78,6 +78,8 @@ class ArchitectureTest {
                 "source",
                 "state",
                 "time");
+        onlyKnows("fleet", "bus", "catalogue", "config", "desk", "source", "state", "time", "disk");
+        onlyKnows("maintenance", "config", "disk", "fleet.transport", "time");
         onlyKnows("state", "bus", "catalogue", "config", "time");
         onlyKnows("judge", "state", "bus", "catalogue", "config", "time");
         onlyKnows("desk", "state", "bus", "catalogue", "config", "disk", "time");
@@ -127,6 +129,18 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("ch.qos..", "picocli..", "io.prometheus.metrics.instrumentation..", in("cli"))
                 .because("a host application does not have them")
+                .check(CLASSES);
+    }
+
+    @Test
+    void hazelcastIsConfinedToOnePackage() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(in("fleet.transport.hazelcast"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("com.hazelcast..", "io.vertx.spi.cluster.hazelcast..")
+                .because("it is an optional dependency")
                 .check(CLASSES);
     }
 

@@ -21,13 +21,16 @@ import io.quorumwatch.face.log.EventLog;
 import io.quorumwatch.face.metrics.MetricsBinder;
 import io.quorumwatch.face.metrics.MetricsLedger;
 import io.quorumwatch.face.notify.Notifier;
+import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.judge.watcher.SelfWatcher;
+import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who listens to readings and verdicts and keeps what they say: for the HTTP server to show, for the metrics, the log and those who are to
@@ -50,6 +53,7 @@ public final class Desks {
     private final MetricsBinder metrics;
     private final Notifier notifier;
     private final EventLog log;
+    private final MaintenanceManager maintenance;
     private final boolean inFleet;
     private final LocalIncidents localIncidents = new LocalIncidents();
 
@@ -59,6 +63,7 @@ public final class Desks {
             WatchPlans plans,
             PrometheusMeterRegistry registry,
             SelfWatcher self,
+            @Nullable FleetTransport transport,
             AgentClock clock) {
         this.plans = plans;
         this.clock = clock;
@@ -76,17 +81,19 @@ public final class Desks {
                 clock);
         reloads = new ReloadNews(metrics, new OwnPart("config", Condition.CONFIG_RELOAD_FAILED, health, self));
         memberLimit = new OwnPart("members", Condition.MEMBER_LIMIT_EXCEEDED, health, self);
-        inFleet = config.fleet() != null;
+        inFleet = transport != null;
         incidents = new IncidentDesk(board, inFleet ? localIncidents::update : journal::keep, clock);
         if (inFleet) {
             incidents.redirect(localIncidents::update);
         }
+        maintenance = new MaintenanceManager(
+                config.agent().journalDirectory(), transport, new MaintenanceListener(incidents, health), clock);
         log = new EventLog(names(config));
     }
 
     /** In the order in which they start. */
     public List<Deployable> verticles() {
-        return List.of(metrics, log, clusters, health, journal, notifier, incidents);
+        return List.of(metrics, log, clusters, health, journal, notifier, incidents, maintenance);
     }
 
     /** Tells these of incidents from now on. */
@@ -131,7 +138,7 @@ public final class Desks {
         return Future.join(
                         health.watch(ExpectedCluster.of(watched)),
                         clusters.watch(watched),
-                        incidents.declare(config.maintenance()).compose(declared -> incidents.watch(watched)),
+                        maintenance.configure(config).compose(declared -> incidents.watch(watched)),
                         metrics.watch(plans.forMetrics(watched)),
                         log.watch(names(config)))
                 .mapEmpty();
@@ -148,6 +155,10 @@ public final class Desks {
 
     Notifier notifier() {
         return notifier;
+    }
+
+    MaintenanceManager maintenance() {
+        return maintenance;
     }
 
     Journal journal() {

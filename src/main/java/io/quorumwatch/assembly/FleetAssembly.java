@@ -8,6 +8,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.desk.health.HealthSnapshot;
 import io.quorumwatch.desk.journal.ClusterMemory;
 import io.quorumwatch.face.metrics.FleetCollector;
+import io.quorumwatch.face.web.FleetSources;
 import io.quorumwatch.fleet.FleetCoordinator;
 import io.quorumwatch.fleet.FleetHealth;
 import io.quorumwatch.fleet.FleetView;
@@ -76,19 +77,13 @@ public final class FleetAssembly {
         desks.metrics().include(new FleetCollector(this::metrics));
     }
 
-    /** May be called from any thread. */
-    public FleetTransport transport() {
-        return transport;
+    /** Returns what the HTTP server needs to respond for the whole fleet. */
+    public FleetSources sources() {
+        return new FleetSources(transport, this::view, () -> configuredPlans);
     }
 
-    /** May be called from any thread. */
-    public FleetView view() {
+    private FleetView view() {
         return coordinator.view();
-    }
-
-    /** Returns the plans of the configured clusters, whether or not this agent watches them. May be called from any thread. */
-    public Map<String, WatchPlan> configuredPlans() {
-        return configuredPlans;
     }
 
     /** Starts joining in the background. The agent must already watch all clusters, which it does until it has joined. */
@@ -119,6 +114,7 @@ public final class FleetAssembly {
         configured.forEach(plan -> known.put(plan.watched(), plan));
         configuredPlans = Map.copyOf(known);
         desks.notifier().watch(known.values());
+        desks.maintenance().useFleetClusters(next.clusters());
         return SharedConfig.of(next, replicas, configured);
     }
 

@@ -32,6 +32,7 @@ final class Commands {
         commands.put("status", () -> new StatusCommand(console, Commands::vocabulary));
         commands.put("explain", () -> new ExplainCommand(console));
         commands.put("safe-to-restart", () -> new SafeToRestartCommand(console));
+        commands.put("maintenance", () -> new MaintenanceCommand(console));
         commands.put("notify", () -> new NotifyCommand(console));
         commands.put("demo", () -> new DemoCommand(console));
         commands.put("record", () -> new RecordCommand(console));

@@ -98,10 +98,10 @@ final class MemberPanels {
 
     /** The number of each member's present role; the metric has a series for each role, of which one is 1. */
     private static String roleNumber() {
+        List<MemberState> roles = List.of(MemberState.values());
         return "max by (member) "
-                + trusted(Arrays.stream(MemberState.values())
-                        .map(role -> List.of(role.getDeclaringClass().getEnumConstants())
-                                        .indexOf(role) + " * quorumwatch_member_role{watched=~'$watched', role='"
+                + trusted(roles.stream()
+                        .map(role -> roles.indexOf(role) + " * quorumwatch_member_role{watched=~'$watched', role='"
                                 + role.word() + "'}")
                         .collect(Collectors.joining(" or ")));
     }

@@ -51,6 +51,7 @@ public final class MaintenanceManager extends VerticleBase {
     private final AgentClock clock;
     private volatile Settings settings = new Settings(List.of(), Map.of(), null);
     private volatile MaintenanceSchedule schedule = new MaintenanceSchedule(List.of(), Map.of(), List.of());
+    private volatile List<ClusterConfig> fleetClusters = List.of();
     private @Nullable WindowReplicator replicator;
     private @Nullable PollLoop sync;
     private int queuedUpdates;
@@ -93,20 +94,28 @@ public final class MaintenanceManager extends VerticleBase {
         return Future.succeededFuture();
     }
 
-    /** Applies a configuration. In a fleet it must contain all clusters, not only those of this agent. */
+    /** Makes the next {@link #configure} include clusters that only other agents watch. */
+    public void useFleetClusters(List<ClusterConfig> clusters) {
+        fleetClusters = clusters;
+    }
+
+    /** Applies a configuration with its discovered members. */
     public Future<Void> configure(AgentConfig config) {
         return OnContext.run(context, () -> {
             List<Window> windows = new ArrayList<>();
             config.maintenance().forEach(scope -> windows.add(Window.configured(windows.size() + 1, scope)));
             Map<String, Set<String>> members = new HashMap<>();
-            for (ClusterConfig cluster : config.clusters()) {
-                members.put(
-                        cluster.name(),
-                        cluster.members().stream().map(MemberConfig::name).collect(Collectors.toUnmodifiableSet()));
-            }
+            // Only the agents that watch a cluster discover its members.
+            fleetClusters.forEach(cluster ->
+                    members.put(cluster.name(), cluster.discover() == null ? memberNames(cluster) : Set.of()));
+            config.clusters().forEach(cluster -> members.put(cluster.name(), memberNames(cluster)));
             settings = new Settings(windows, Map.copyOf(members), config.http().writeTokenFile());
             return apply();
         });
+    }
+
+    private static Set<String> memberNames(ClusterConfig cluster) {
+        return cluster.members().stream().map(MemberConfig::name).collect(Collectors.toUnmodifiableSet());
     }
 
     public MaintenanceSchedule schedule() {

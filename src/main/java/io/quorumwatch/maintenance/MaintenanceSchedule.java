@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * A snapshot of all maintenance windows, whether configured or added through the API.
  *
- * @param members the member names of each cluster
+ * @param members the member names of each cluster; empty if they are unknown
  * @param problems storage faults that the operator should see
  */
 public record MaintenanceSchedule(List<Window> windows, Map<String, Set<String>> members, List<String> problems) {
@@ -25,7 +25,8 @@ public record MaintenanceSchedule(List<Window> windows, Map<String, Set<String>>
         Set<String> names = members.getOrDefault(cluster, Set.of());
         return open(now)
                 .filter(window -> window.scope().isOn(cluster))
-                .filter(window -> window.scope().members().isEmpty()
+                .filter(window -> names.isEmpty()
+                        || window.scope().members().isEmpty()
                         || !Collections.disjoint(names, window.scope().members()));
     }
 }

@@ -39,7 +39,7 @@ final class WindowRequest {
     /**
      * Creates the window.
      *
-     * @param known the member names of each cluster
+     * @param known the member names of each cluster; if a set is empty, the names are unknown and any is accepted
      * @throws MaintenanceException if the request is invalid
      */
     Window toWindow(Map<String, Set<String>> known, Instant now) {
@@ -52,13 +52,14 @@ final class WindowRequest {
         }
         requireKnown("cluster", clusters, known.keySet());
         Set<String> members = names("members");
-        requireKnown(
-                "member",
-                members,
-                known.entrySet().stream()
-                        .filter(cluster -> clusters.isEmpty() || clusters.contains(cluster.getKey()))
-                        .flatMap(cluster -> cluster.getValue().stream())
-                        .collect(Collectors.toSet()));
+        List<Set<String>> candidates = known.entrySet().stream()
+                .filter(cluster -> clusters.isEmpty() || clusters.contains(cluster.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        if (candidates.stream().noneMatch(Set::isEmpty)) {
+            requireKnown(
+                    "member", members, candidates.stream().flatMap(Set::stream).collect(Collectors.toSet()));
+        }
         Instant from = Objects.requireNonNullElse(time("from"), now.truncatedTo(ChronoUnit.SECONDS));
         Instant until = end(from);
         if (!until.isAfter(from) || !until.isAfter(now)) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumwatch.config.Maintenance;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -51,5 +52,15 @@ class WindowRequestTest {
         return new WindowRequest(new JsonObject("{" + fields.replace('\'', '"') + "}"))
                 .toWindow(Map.of("kv", Set.of("m1"), "other", Set.of("n1")), NOW)
                 .scope();
+    }
+
+    @Test
+    void acceptsAndShowsMembersThatOnlyAnotherAgentDiscovers() {
+        Map<String, Set<String>> known = Map.of("remote", Set.of());
+        Window window = new WindowRequest(JsonObject.of("clusters", "remote", "members", "m7", "for", "1h"))
+                .toWindow(known, Instant.EPOCH);
+
+        assertThat(new MaintenanceSchedule(List.of(window), known, List.of()).open("remote", Instant.EPOCH))
+                .containsExactly(window);
     }
 }

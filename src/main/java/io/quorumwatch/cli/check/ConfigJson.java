@@ -65,6 +65,8 @@ final class ConfigJson implements ConfigReport {
         agent.put(
                 "maintenance",
                 config.maintenance().stream().map(ConfigWords::work).toList());
+        agent.put("fleet", ConfigWords.fleet(config.fleet()));
+        agent.put("writable", config.http().writeTokenFile() != null);
         lines.write(agent);
         config.clusters().forEach(this::cluster);
     }

@@ -49,6 +49,13 @@ final class ConfigText implements ConfigReport {
                 receivers.isEmpty()
                         ? "none"
                         : receivers.stream().map(ReceiverConfig::toString).collect(Collectors.joining(", ")));
+        if (config.http().externalUrl() != null) {
+            out.printf("  links     %s%n", Urls.redact(config.http().externalUrl()));
+        }
+        if (config.http().writeTokenFile() != null) {
+            out.println("  writes    maintenance windows, with the bearer token");
+        }
+        ConfigWords.fleet(config.fleet()).forEach((key, value) -> out.printf("  fleet     %s: %s%n", key, value));
         config.maintenance().forEach(work -> out.printf("  maintenance %s%n", ConfigWords.work(work)));
         config.clusters().forEach(this::cluster);
     }

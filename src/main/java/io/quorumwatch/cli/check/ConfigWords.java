@@ -6,6 +6,7 @@ import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.DurationText;
+import io.quorumwatch.config.FleetConfig;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.config.ThresholdOverride;
@@ -99,6 +100,25 @@ final class ConfigWords {
         }
     }
 
+    /** The fleet settings by configuration key; empty for a single agent. */
+    static Map<String, String> fleet(@Nullable FleetConfig fleet) {
+        return fleet == null
+                ? Map.of()
+                : new TreeMap<>(Map.of(
+                        "name",
+                        fleet.name(),
+                        "listen",
+                        value(fleet.membership()),
+                        "event-bus",
+                        value(fleet.eventBus()),
+                        "peers",
+                        value(fleet.peers()),
+                        "replicas",
+                        value(fleet.replicas()),
+                        "tls",
+                        fleet.tls() == null ? "off" : "mutual"));
+    }
+
     /** The options that differ from the defaults, by configuration key. */
     static Map<String, String> options(ClusterOptions options) {
         Map<String, String> changed = new TreeMap<>(allOptions(options));
@@ -113,6 +133,10 @@ final class ConfigWords {
                 "reconnect-every",
                 value(options.reconnectEvery()),
                 "not-ready-on-page",
-                value(options.notReadyOnPage()));
+                value(options.notReadyOnPage()),
+                "labels",
+                value(options.labels()),
+                "agents",
+                value(options.agents()));
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.Agents;
-import io.quorumwatch.assembly.Version;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.generate.AlertRules;
 import java.io.IOException;
@@ -33,7 +32,10 @@ class ShippedFilesTest {
     void theChartDeploysThisVersion() throws IOException {
         JsonNode chart = KubeTools.parse(Files.readString(Path.of(KubeTools.CHART, "Chart.yaml")))
                 .get(0);
-        assertThat(chart.path("appVersion").asText()).isEqualTo(Version.TEXT);
+        assertThat(Path.of("pom.xml"))
+                .content()
+                .containsIgnoringWhitespaces("<artifactId>quorumwatch</artifactId><version>"
+                        + chart.path("appVersion").asText() + "</version>");
     }
 
     @Test
