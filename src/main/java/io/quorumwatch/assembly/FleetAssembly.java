@@ -45,6 +45,7 @@ public final class FleetAssembly {
     /** The plans of all configured clusters, without discovered members. */
     private final WatchPlans plans;
 
+    private final Map<String, WatchPlan> notifiedPlans = new HashMap<>();
     private volatile Map<String, WatchPlan> configuredPlans = Map.of();
     private AgentConfig config;
     private Set<String> assigned;
@@ -108,12 +109,11 @@ public final class FleetAssembly {
 
     private SharedConfig share(AgentConfig next) {
         List<WatchPlan> configured = plans.of(next.clusters());
+        configuredPlans = configured.stream().collect(Collectors.toUnmodifiableMap(WatchPlan::watched, plan -> plan));
         // While other agents still watch a removed cluster, its alerts must keep their labels.
-        Map<String, WatchPlan> known = new HashMap<>(configuredPlans);
-        known.keySet().retainAll(view().clusters().keySet());
-        configured.forEach(plan -> known.put(plan.watched(), plan));
-        configuredPlans = Map.copyOf(known);
-        desks.notifier().watch(known.values());
+        notifiedPlans.keySet().retainAll(view().clusters().keySet());
+        notifiedPlans.putAll(configuredPlans);
+        desks.notifier().watch(notifiedPlans.values());
         desks.maintenance().useFleetClusters(next.clusters());
         return SharedConfig.of(next, replicas, configured);
     }

@@ -2,9 +2,6 @@ package io.quorumwatch.config;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,8 +24,6 @@ import org.yaml.snakeyaml.nodes.Tag;
 final class Setting {
 
     static final int LONGEST_TEXT = 4_096;
-    private static final String TIME_ALLOWED =
-            "a timestamp with a UTC offset, such as 2027-01-15T22:00:00Z or 2027-01-15T23:00:00+01:00";
     private static final Set<Tag> PLAIN_TAGS =
             Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.TIMESTAMP, Tag.MERGE, Tag.MAP, Tag.SEQ);
 
@@ -110,31 +105,6 @@ final class Setting {
             return text;
         }
         return null;
-    }
-
-    /** A time with its offset, as RFC 3339 writes it; seconds may be left out. */
-    @Nullable
-    Instant time() {
-        String text = text(TIME_ALLOWED);
-        if (text == null) {
-            return null;
-        }
-        Instant time = time(text);
-        if (time == null) {
-            // What was written without an offset is mostly meant as the author's own time: nobody else can know that.
-            String universal = text.replace(' ', 'T') + "Z";
-            refuse(OneLine.quoted(text), TIME_ALLOWED, time(universal) == null ? null : universal);
-        }
-        return time;
-    }
-
-    private static @Nullable Instant time(String text) {
-        try {
-            return OffsetDateTime.parse(text.replace(' ', 'T').replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
-                    .toInstant();
-        } catch (DateTimeParseException notATime) {
-            return null;
-        }
     }
 
     /** Like {@link #text(String)}, with a leading {@code ~} expanded. */
