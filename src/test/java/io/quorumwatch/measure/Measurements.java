@@ -19,6 +19,7 @@ final class Measurements {
             new PrometheusMeasure("prometheus-small", ManyTargets::startSmall),
             new ScaleMeasure(),
             new DiscoveryMeasure(),
+            new FailoverMeasure(),
             new HangingMeasure(),
             new ParserMeasure(),
             new BackfillMeasure(),

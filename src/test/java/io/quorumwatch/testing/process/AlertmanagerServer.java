@@ -1,7 +1,10 @@
 package io.quorumwatch.testing.process;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.StreamSupport;
 
@@ -10,7 +13,10 @@ public final class AlertmanagerServer implements AutoCloseable {
 
     private final LocalServer server;
 
-    private AlertmanagerServer(LocalServer server) {
+    private final String[] headers;
+
+    private AlertmanagerServer(LocalServer server, String[] headers) {
+        this.headers = headers;
         this.server = server;
     }
 
@@ -24,13 +30,33 @@ public final class AlertmanagerServer implements AutoCloseable {
 
     /** Starts it with this configuration, and returns when it is ready. */
     public static AlertmanagerServer start(String text) {
-        return new AlertmanagerServer(LocalServer.start(
-                "prometheus-alertmanager",
-                files -> List.of(
-                        "--config.file=" + files.write("alertmanager.yml", text),
-                        "--storage.path=" + files.path().resolve("data"),
-                        "--cluster.listen-address=",
-                        "--log.level=warn")));
+        return start(text, "{}");
+    }
+
+    /** Starts it with basic authentication on every path. */
+    public static AlertmanagerServer withPassword(String user, String password) {
+        String hash = BCrypt.withDefaults().hashToString(BCrypt.MIN_COST, password.toCharArray());
+        String credentials =
+                Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+        return start(
+                CONFIGURATION,
+                "basic_auth_users: {" + user + ": '" + hash + "'}",
+                "Authorization",
+                "Basic " + credentials);
+    }
+
+    private static AlertmanagerServer start(String text, String webConfig, String... headers) {
+        return new AlertmanagerServer(
+                LocalServer.start(
+                        "prometheus-alertmanager",
+                        files -> List.of(
+                                "--config.file=" + files.write("alertmanager.yml", text),
+                                "--storage.path=" + files.path().resolve("data"),
+                                "--cluster.listen-address=",
+                                "--web.config.file=" + files.write("web.yml", webConfig),
+                                "--log.level=warn"),
+                        headers),
+                headers);
     }
 
     public URI address() {
@@ -39,7 +65,7 @@ public final class AlertmanagerServer implements AutoCloseable {
 
     /** The alerts that stand. */
     public List<JsonNode> alerts() {
-        JsonNode alerts = server.http().get("/api/v2/alerts").json();
+        JsonNode alerts = server.http().get("/api/v2/alerts", headers).json();
         return StreamSupport.stream(alerts.spliterator(), false).toList();
     }
 

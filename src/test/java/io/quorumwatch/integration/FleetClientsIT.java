@@ -1,0 +1,138 @@
+package io.quorumwatch.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.Origin;
+import io.quorumwatch.config.ListenAddress;
+import io.quorumwatch.example.FleetSubscriber;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.browser.Browser;
+import io.quorumwatch.testing.fleet.AgentFleet;
+import io.quorumwatch.testing.fleet.MonitoredEtcd;
+import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.testing.process.FreePorts;
+import io.quorumwatch.testing.process.HttpProbe;
+import io.quorumwatch.testing.process.ProcessSockets;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What HTTP clients and verticles in another JVM get from a fleet. */
+class FleetClientsIT {
+
+    private static final String BEARER = "Bearer " + MonitoredEtcd.TOKEN;
+
+    @RegisterExtension
+    private final MonitoredEtcd kv = new MonitoredEtcd();
+
+    @Test
+    void anAgentThatDoesNotWatchTheClusterServesIt() throws Exception {
+        AgentFleet fleet = kv.fleet();
+        List<String> owners = fleet.view("a").at("/assignments/0/watchers").findValuesAsText("agent");
+        String idle = AgentFleet.NAMES.stream()
+                .filter(name -> !owners.contains(name))
+                .findFirst()
+                .orElseThrow();
+        HttpProbe http = fleet.agent(idle).http();
+
+        Eventually.passes("health and details, but no metrics", AgentFleet.TIMEOUT, () -> {
+            assertThat(http.get("/health/kv").status()).isEqualTo(200);
+            assertThat(http.get("/api/v1/clusters/kv").json().path("leaders")).hasSize(1);
+            assertThat(http.get("/metrics").body())
+                    .contains("quorumwatch_fleet_agents 3")
+                    .doesNotContain("quorumwatch_member_up");
+        });
+        assertThat(ProcessSockets.of(fleet.agent(idle).process().pid()).listeners())
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                fleet.ports(idle).stream(),
+                                Stream.of(http.base().getPort()))
+                        .map(port -> "127.0.0.1:" + port)
+                        .toList());
+        assertPushedLogsReach(owners, http);
+        assertMaintenanceReaches(owners, http);
+        assertTheWebUiShows(http);
+        assertASubscriberReceivesFrom(owners);
+    }
+
+    private void assertPushedLogsReach(List<String> owners, HttpProbe entry) {
+        Eventually.passes("the owners receive a pushed line", AgentFleet.TIMEOUT, () -> {
+            assertThat(entry.post("/api/v1/logs/kv/etcd-1", "a line\n", "Authorization", BEARER)
+                            .status())
+                    .isBetween(200, 204);
+            assertThat(owners)
+                    .allSatisfy(owner -> assertThat(get(owner, "/health/agent/logs")
+                                    .findPath("lines")
+                                    .asInt())
+                            .isPositive());
+        });
+    }
+
+    private void assertMaintenanceReaches(List<String> owners, HttpProbe entry) {
+        String request = JsonObject.of("clusters", "kv", "members", "etcd-1", "for", "1h")
+                .encode();
+        String id = entry.post(
+                        "/api/v1/maintenance", request, "Authorization", BEARER, "Content-Type", "application/json")
+                .json()
+                .path("id")
+                .asText();
+        Eventually.passes(
+                "the owners have the window",
+                AgentFleet.TIMEOUT,
+                () -> assertThat(owners)
+                        .allSatisfy(owner -> assertThat(
+                                        get(owner, "/api/v1/maintenance").findValuesAsText("id"))
+                                .containsExactly(id)));
+    }
+
+    private static void assertTheWebUiShows(HttpProbe http) throws IOException {
+        try (Browser browser = Browser.start()) {
+            browser.open(http.base().resolve("/#/clusters/kv"));
+            browser.awaitText("main", "Tolerates 1 failure", "Database size");
+            browser.open(http.base().resolve("/#/fleet"));
+            browser.awaitText("main", "3 of 3", "kv");
+            browser.checkLayout("real-fleet");
+        }
+    }
+
+    private void assertASubscriberReceivesFrom(List<String> owners) throws Exception {
+        List<ListenAddress> own = FreePorts.takeStable(2).stream()
+                .map(port -> new ListenAddress("127.0.0.1", port))
+                .toList();
+        Vertx vertx = Waiting.await(
+                FleetSubscriber.join(own.get(0), own.get(1), kv.fleet().peers(), AgentFleet.TLS));
+        try {
+            List<String> lines = new CopyOnWriteArrayList<>();
+            FleetSubscriber subscriber = new FleetSubscriber("kv", lines::add);
+            Waiting.await(vertx.deployVerticle(subscriber));
+            Message<HealthReport> health = Eventually.found(
+                    "current health", AgentFleet.TIMEOUT, () -> Waiting.await(subscriber.currentHealth()));
+            assertThat(Origin.of(health)).isIn(AgentFleet.NAMES);
+            assertThat(health.body().components()).containsKey("kv/leader");
+
+            kv.loseQuorum();
+            Eventually.passes(
+                    "health, verdicts and incidents arrive",
+                    AgentFleet.TIMEOUT,
+                    () -> assertThat(owners)
+                            .allSatisfy(owner -> assertThat(lines)
+                                    .contains(owner + ": health not_ready", owner + ": firing member-down")
+                                    .anyMatch(line -> line.startsWith(owner + ": incident kv-"))));
+            assertThat(kv.fleet().view("a").path("agents").findValuesAsText("id"))
+                    .doesNotContain("subscriber");
+        } finally {
+            Waiting.await(vertx.close());
+        }
+    }
+
+    private JsonNode get(String agent, String path) {
+        return kv.fleet().agent(agent).http().get(path).json();
+    }
+}

@@ -1,0 +1,77 @@
+package io.quorumwatch.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.testing.fleet.AgentFleet;
+import io.quorumwatch.testing.fleet.MonitoredEtcd;
+import io.quorumwatch.testing.process.Eventually;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Network faults between an agent and etcd, and between the agents. */
+class FleetPartitionIT {
+
+    @RegisterExtension
+    private final MonitoredEtcd kv = new MonitoredEtcd();
+
+    @Test
+    void anAgentThatIsCutOffFromEtcdIsReportedAndDoesNotPage() {
+        AgentFleet fleet = kv.fleet();
+        String notifier = kv.notifier();
+        kv.cutOff(notifier);
+
+        Eventually.passes(
+                "the agent's own rules page",
+                AgentFleet.TIMEOUT,
+                () -> assertThat(fleet.agent(notifier).process().output())
+                        .anyMatch(line -> line.contains("watcher-blind") && line.contains("\"severity\":\"page\"")));
+        Eventually.passes(
+                "all agents report it",
+                AgentFleet.TIMEOUT,
+                () -> assertThat(AgentFleet.NAMES).allSatisfy(name -> {
+                    assertThat(fleet.view(name).path("cut_off").findValuesAsText("agent"))
+                            .containsExactly(notifier);
+                    assertThat(fleet.agent(name).http().get("/health/kv").status())
+                            .isEqualTo(200);
+                }));
+
+        kv.reconnect();
+        Eventually.passes(
+                "the agent recovers",
+                AgentFleet.TIMEOUT,
+                () -> assertThat(fleet.view(notifier).path("cut_off")).isEmpty());
+        fleet.awaitSettled(AgentFleet.NAMES);
+        assertThat(kv.webhooks()).isEmpty();
+        assertThat(kv.alertmanagerNotifications()).isEmpty();
+    }
+
+    @Test
+    void bothSidesOfASplitPageAndThenShareOneIncident() {
+        AgentFleet fleet = kv.fleet();
+        String isolated = kv.notifier();
+        fleet.isolate(isolated);
+        fleet.awaitSettled(List.of(isolated));
+        fleet.awaitSettled(AgentFleet.others(isolated));
+        assertThat(fleet.view(isolated).path("problems").toString()).contains("watching alone");
+
+        kv.loseQuorum();
+        kv.awaitPaging();
+        Eventually.passes(
+                "both sides notify",
+                AgentFleet.TIMEOUT,
+                () -> assertThat(kv.notified("opened")).hasSize(2));
+
+        fleet.reconnect();
+        fleet.awaitSettled(AgentFleet.NAMES);
+        kv.awaitOpen(AgentFleet.NAMES, Collections.min(kv.notified("opened")));
+        kv.awaitPaging();
+
+        kv.restoreQuorum();
+        kv.awaitResolved();
+        assertThat(kv.webhooks())
+                .extracting(body -> body.getString("dedup_key"))
+                .containsOnly("quorumwatch/kv");
+    }
+}

@@ -1,0 +1,103 @@
+package io.quorumwatch.measure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.testing.fleet.AgentFleet;
+import io.quorumwatch.testing.process.Eventually;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Three agents with 300 clusters: their shares of the scrapes, their traffic, and the time to take over from a failed one. */
+final class FailoverMeasure implements Measure {
+
+    private static final double TAKEOVER_TARGET_SECONDS = 15;
+    private static final double SHARE_TOLERANCE = 0.2;
+
+    @Override
+    public String name() {
+        return "failover";
+    }
+
+    @Override
+    public List<Row> rows(Effort effort) {
+        int clusters = effort.pick(300, 30);
+        try (ManyTargets targets = ManyTargets.startSmall(clusters);
+                AgentFleet fleet = new AgentFleet(
+                        targets.configuration()
+                                .replaceFirst("agent: .*\n", "")
+                                .replace("poll-every: 1s", "poll-every: 5s"),
+                        "")) {
+            fleet.startAll();
+            Duration window = effort.pick(Duration.ofSeconds(60), Duration.ofSeconds(10));
+            Passage.of(window);
+            List<Row> rows = new ArrayList<>(steadyState(fleet, clusters, window));
+            rows.add(takeover(
+                    "SIGSTOP", fleet, "b", () -> fleet.agent("b").process().pause()));
+            fleet.agent("b").process().resume();
+            fleet.awaitSettled(AgentFleet.NAMES);
+            Passage.of(window.dividedBy(4));
+            rows.add(takeover("SIGKILL", fleet, "a", () -> fleet.kill("a")));
+            return rows;
+        }
+    }
+
+    private static List<Row> steadyState(AgentFleet fleet, int clusters, Duration window) {
+        double[] before = scrapes(fleet);
+        long bytesBefore = fleet.trafficBytes();
+        Passage.of(window);
+        double bytesPerSecond = (double) (fleet.trafficBytes() - bytesBefore) / window.toSeconds();
+        double[] counts = scrapes(fleet);
+        Arrays.setAll(counts, agent -> counts[agent] - before[agent]);
+        double total = Arrays.stream(counts).sum();
+        double deviation = Arrays.stream(counts)
+                .map(count -> Math.abs(count * counts.length / total - 1))
+                .max()
+                .orElseThrow();
+        String shares = Arrays.stream(counts)
+                .mapToObj(count -> "%.1f%%".formatted(100 * count / total))
+                .collect(Collectors.joining(", "));
+        return List.of(
+                Row.withGoal(
+                        "Share of scrapes",
+                        "%s; at most %.0f%% from even".formatted(shares, 100 * deviation),
+                        "≤ 20%",
+                        deviation <= SHARE_TOLERANCE,
+                        "%d mock clusters at 5 s, two replicas, %.0f scrapes in %d s"
+                                .formatted(clusters, total, window.toSeconds())),
+                Row.forComparison(
+                        "Fleet traffic per cluster",
+                        "%.0f B/s".formatted(bytesPerSecond / clusters),
+                        "TCP payload between all agents, including TLS and Hazelcast"));
+    }
+
+    private static double[] scrapes(AgentFleet fleet) {
+        return AgentFleet.NAMES.stream()
+                .mapToDouble(name -> AgentFigures.of(fleet.agent(name)).sum("quorumwatch_scrapes_total", Map.of()))
+                .toArray();
+    }
+
+    private static Row takeover(String signal, AgentFleet fleet, String victim, Runnable fault) {
+        List<String> survivors = AgentFleet.others(victim);
+        long started = System.nanoTime();
+        fault.run();
+        Eventually.passes(
+                "the survivors notify for all clusters",
+                AgentFleet.TIMEOUT,
+                () -> assertThat(survivors)
+                        .noneMatch(name ->
+                                fleet.view(name).findValuesAsText("notifier").contains(victim)));
+        double notifying = (System.nanoTime() - started) / 1e9;
+        fleet.awaitSettled(survivors);
+        double replicated = (System.nanoTime() - started) / 1e9;
+        return Row.withGoal(
+                "Takeover after " + signal,
+                "%.1f s; notifications after %.1f s".formatted(replicated, notifying),
+                "≤ 15 s",
+                replicated <= TAKEOVER_TARGET_SECONDS,
+                "until both survivors have evaluated every cluster");
+    }
+}
