@@ -41,7 +41,7 @@ final class SetupDiagnosis implements Diagnosis {
     }
 
     private static Optional<Hypothesis> diagnose(CaseFile file, MemberCase member) {
-        if (lacksMetrics(file, member)) {
+        if (lacksMetrics(file, member) && nothingFitsTheProfile(file)) {
             Fact lacking = new Fact(
                     Truth.TRUE,
                     () -> member.name() + " responds without the leader metrics of profile "
@@ -75,6 +75,13 @@ final class SetupDiagnosis implements Diagnosis {
                     Cause.WRONG_URL, failure, Step.of(slash ? "wrong-url.trailing-slash" : Cause.WRONG_URL, member)));
         }
         return Optional.empty();
+    }
+
+    /** A member that has yet to join lacks the same metrics, as does a whole cluster that is waiting for its universe. */
+    private static boolean nothingFitsTheProfile(CaseFile file) {
+        return file.plan().universe() == null
+                && file.members().stream()
+                        .noneMatch(member -> member.membership().everInGroup());
     }
 
     private static boolean lacksMetrics(CaseFile file, MemberCase member) {

@@ -27,15 +27,15 @@ causes:
       If it finds them, raise `agent.max-members`.
   wrong-profile:
     summary: A member responds with metrics that do not belong to the configured profile.
-    explains: [member-down, member-booting, quorum-margin, quorum-lost, leader-absent]
+    explains: [member-down, member-booting, quorum-margin, quorum-lost, leader-absent, watcher-blind]
     remedy: "Set `profile: {detail.profile}` for {cluster} in the agent's configuration (now {profile}), or correct the members' URLs."
   wrong-url:
     summary: A server responds at a member's address, but the configured URL has never returned what the profile reads.
-    explains: [member-down]
+    explains: [member-down, watcher-blind]
     remedy: Correct the URL of {member} (now {url}) or the profile. `quorumwatch check --live FILE` names the ones that fit.
   credentials-rejected:
     summary: A member rejects the agent's scrapes with HTTP 401 or 403.
-    explains: [member-down]
+    explains: [member-down, watcher-blind]
     remedy: Check the credentials for {member} in the agent's configuration, and test them with `quorumwatch check --live FILE`.
   certificate-expired:
     summary: The TLS certificate of a member has expired. Open connections still work, but new ones fail.

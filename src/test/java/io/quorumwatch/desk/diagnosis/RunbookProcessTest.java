@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Processes: stopped, never there, frozen, starved, begun anew; and the aggregator's. */
@@ -859,7 +860,7 @@ class RunbookProcessTest {
     @ParameterizedTest
     @EnumSource(
             value = ScrapeFailure.class,
-            names = {"TLS", "UNAUTHORIZED", "REDIRECT", "BAD_STATUS", "BAD_BODY", "BAD_ENCODING"})
+            names = {"TLS", "BAD_STATUS", "BAD_ENCODING"})
     void whoAnswersWithoutAReadablePageIsNeitherGoneNorFrozenNorAreWeCutOff(ScrapeFailure failure) {
         for (Case told : List.of(Case.of(1), Case.beginning(1))) {
             told.fails(failure, "m1")
@@ -875,6 +876,31 @@ class RunbookProcessTest {
                                     ? "openssl s_client -connect 127.0.0.1:1 "
                                     : "quorumwatch inspect http");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNAUTHORIZED, credentials-rejected", "REDIRECT, wrong-url", "BAD_BODY, wrong-url"})
+    void aScrapeThatNeverWorkedIsASetupMistake(ScrapeFailure failure, String cause) {
+        Case.beginning(1)
+                .fails(failure, "m1")
+                .passes(40)
+                .firesFor("m1", "member-down")
+                .fires("watcher-blind")
+                .ranking()
+                .begins(cause, VERY_LIKELY, "m1")
+                .doesNotName(UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIRECT", "BAD_BODY"})
+    void aUrlThatHasWorkedIsNotMistyped(ScrapeFailure failure) {
+        Case.of(1)
+                .fails(failure, "m1")
+                .passes(40)
+                .firesFor("m1", "member-down")
+                .fires("watcher-blind")
+                .ranking()
+                .isUnknown();
     }
 
     /** Two of five fall silent at once: it may be our route to both, and their peers will tell. */
