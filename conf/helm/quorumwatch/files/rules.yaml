@@ -773,7 +773,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the agent cannot reach enough members'
-          description: Scrapes fail for more than 33.3 % of the members, or for a majority of the voters, and no peer confirms that they are down. The agent's own network may be at fault. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Scrapes fail for more than 33.3 % of the members, or for a majority of the voters, and no peer confirms that they are down; or no members were discovered. The agent's own configuration or network may be at fault. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchWatcherPaused
         expr: quorumwatch:condition_firing:alerting{condition="watcher-paused"}
         labels:

@@ -10,6 +10,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.generate.Panel.Look;
 import io.quorumwatch.generate.Panel.State;
 import java.util.List;
+import java.util.Locale;
 
 /** Panels across all clusters. Where several agents watch a cluster, they show the worst trusted value. */
 final class OverviewPanels {
@@ -58,7 +59,9 @@ final class OverviewPanels {
     private OverviewPanels() {}
 
     private static String rankedBySeverity(String metric) {
-        return "4 * %1$s{severity='critical'} or 3 * %1$s{severity='page'} or 2 * %1$s{severity='warning'} or %1$s"
-                .formatted(metric);
+        return String.format(
+                Locale.ROOT,
+                "4 * %1$s{severity='critical'} or 3 * %1$s{severity='page'} or 2 * %1$s{severity='warning'} or %1$s",
+                metric);
     }
 }

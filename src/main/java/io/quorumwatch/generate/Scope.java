@@ -30,13 +30,11 @@ public final class Scope {
     private final List<Profile> profiles;
     private final @Nullable AgentConfig config;
 
-    private Scope(List<RuleSet> ofClusters, Profiles known, @Nullable AgentConfig config) {
+    private Scope(List<RuleSet> ofClusters, Stream<Profile> used, @Nullable AgentConfig config) {
         RuleSet agent = new RuleSet(List.of(ClusterConfig.AGENT), WatchPlan.ofAgent());
         this.ruleSets = Stream.concat(ofClusters.stream(), Stream.of(agent)).toList();
         Map<String, Profile> byName = new TreeMap<>();
-        ofClusters.stream()
-                .map(rules -> rules.plan().cluster())
-                .forEach(cluster -> byName.computeIfAbsent(cluster.profile(), name -> known.profile(cluster)));
+        used.forEach(profile -> byName.putIfAbsent(profile.name(), profile));
         this.profiles = List.copyOf(byName.values());
         this.config = config;
     }
@@ -49,7 +47,7 @@ public final class Scope {
                         .map(profiles::profile)
                         .map(profile -> new RuleSet(List.of(profile.name()), profile.plan(example(profile))))
                         .toList(),
-                profiles,
+                profiles.names().stream().map(profiles::profile),
                 null);
     }
 
@@ -57,7 +55,10 @@ public final class Scope {
     public static Scope of(AgentConfig config) {
         Map<List<Object>, List<ClusterConfig>> groups = config.clusters().stream()
                 .collect(Collectors.groupingBy(Scope::settings, LinkedHashMap::new, Collectors.toList()));
-        return new Scope(groups.values().stream().map(Scope::ruleSet).toList(), Profiles.load(), config);
+        return new Scope(
+                groups.values().stream().map(Scope::ruleSet).toList(),
+                groups.values().stream().map(group -> Profiles.load().profile(group.get(0))),
+                config);
     }
 
     boolean isConfigured() {
@@ -102,7 +103,7 @@ public final class Scope {
                 cluster.pollEvery(),
                 cluster.parameters(),
                 cluster.thresholds(),
-                cluster.options(),
+                cluster.options().withLabels(Map.of()).withAgents(List.of()),
                 cluster.members().stream().map(MemberConfig::role).sorted().toList());
     }
 
