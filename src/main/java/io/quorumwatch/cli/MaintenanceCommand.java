@@ -36,7 +36,7 @@ final class MaintenanceCommand extends CommandGroup {
 
     @Command(
             name = "add",
-            description = "Add a window, for example: maintenance add kv etcd-2 --for 2h",
+            description = "Add a window, for example: maintenance add kv node-2 --for 2h",
             exitCodeList = {ExitCode.OK_HELP, MaintenanceCommand.FAILED_HELP, ExitCode.USAGE_HELP})
     int add(
             @Mixin WindowOptions window,

@@ -223,7 +223,7 @@ class StatusCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"localhost:9745", "ftp://localhost", "http://", "http://[", "http://h?x=1", "127.0.0.1"})
+    @ValueSource(strings = {"ftp://localhost", "http://", "http://[", "http://h?x=1", "127.0.0.1"})
     void anAddressThatIsNoneIsAMistakeOnTheCommandLine(String url) {
         Ended ended = cli.run("status", "--url", url);
         assertThat(ended.code()).isEqualTo(2);

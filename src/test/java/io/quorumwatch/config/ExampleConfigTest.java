@@ -50,7 +50,8 @@ class ExampleConfigTest {
 
     @Test
     void everySettingThatItShowsIsAllowed() throws Exception {
-        for (String file : List.of("web.yaml", "hook.secret", "acme.token", "push.token")) {
+        for (String file :
+                List.of("web.yaml", "hook.secret", "acme.token", "push.token", "write.token", "pagerduty.key")) {
             Files.writeString(directory.resolve(file), "# something");
         }
         Files.copy(Path.of("src/test/resources/tls/authority.pem"), directory.resolve("acme-ca.pem"));

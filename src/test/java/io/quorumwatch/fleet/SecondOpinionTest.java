@@ -95,7 +95,10 @@ class SecondOpinionTest {
     @Test
     void aClusterIsNotHandedToAnOwnerThatCannotReachIt() {
         SimulatedFleet single = new SimulatedFleet(1);
-        single.start(single.ranked(0).name, List.of());
+        SimulatedFleet.Node owner = single.ranked(0);
+        single.kill(owner);
+        single.run(10);
+        single.start(owner.name, List.of());
         single.ranked(0).ownFaults.add(OUTAGE);
         single.run(30);
         assertThat(single.watching()).contains(single.ranked(1));

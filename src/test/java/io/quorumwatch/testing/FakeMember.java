@@ -112,7 +112,7 @@ public final class FakeMember {
         StringBuilder head = new StringBuilder();
         socket.handler(bytes -> {
             head.append(bytes.toString(StandardCharsets.ISO_8859_1));
-            if (head.length() >= 4 && head.substring(head.length() - 4).equals("\r\n\r\n")) {
+            if (head.indexOf("\r\n\r\n") >= 0) {
                 String request = head.toString();
                 head.setLength(0);
                 requests.add(request);

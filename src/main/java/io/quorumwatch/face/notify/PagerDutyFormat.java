@@ -38,16 +38,6 @@ final class PagerDutyFormat implements MessageFormat {
                 "severity", severity == Severity.PAGE ? "error" : severity.word(),
                 "timestamp", String.valueOf(JsonForm.time(incident.openedAt())),
                 "custom_details", details);
-        return Map.of(
-                "event_action",
-                "trigger",
-                "dedup_key",
-                context.dedupKey(),
-                "client",
-                "Quorumwatch",
-                "payload",
-                payload,
-                "links",
-                links);
+        return Map.of("event_action", "trigger", "dedup_key", context.dedupKey(), "payload", payload, "links", links);
     }
 }

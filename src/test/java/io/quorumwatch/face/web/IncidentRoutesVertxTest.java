@@ -150,6 +150,8 @@ class IncidentRoutesVertxTest {
         JsonObject causes =
                 schema.getJsonObject("properties").getJsonObject("causes").getJsonObject("items");
         assertThat(causes.getJsonObject("properties").fieldNames())
+                // The summary needs the cluster's profile, which this server does not have.
+                .filteredOn(name -> !name.equals("summary"))
                 .containsExactlyInAnyOrderElementsOf(
                         shown.getJsonArray("causes").getJsonObject(0).fieldNames());
     }

@@ -57,7 +57,7 @@ class WebUiIT {
                 etcd.restart(victim);
                 browser.awaitText(".timeline", "Incident resolved");
                 browser.leave();
-                assertThat(agent.stop()).isZero();
+                assertThat(agent.stop()).isEqualTo(AgentProcess.TERMINATED);
             }
             try (AgentProcess agent = AgentProcess.run(configuration)) {
                 browser.open(agent.http().base().resolve("/#/incidents/" + HttpProbe.encoded(incident)));

@@ -102,8 +102,8 @@ class FileSdParserTest {
     @Test
     void whatIsWrongWithATargetCostsNoOther() throws UnusableException {
         Found found = json("""
-                [{"targets": ["http://a:1/metrics", "b:0", "c:70000", "d/metrics", 5, "", "good:1", "my_host:1"]},
-                 {"targets": ["e:1"], "labels": {"role": "king"}},
+                [{"targets": ["http://a:1/metrics", "b:0", "c:70000", "d/metrics", 5, "", "good:1", "my!host:1"]},
+                 {"targets": ["e:1"], "labels": {"role": "comittee"}},
                  {"targets": ["f:1"], "labels": {"member": "no spaces"}},
                  {"targets": ["g:1"], "labels": {"__scheme__": "ftp"}}]
                 """);

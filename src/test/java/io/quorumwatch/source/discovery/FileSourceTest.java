@@ -25,7 +25,7 @@ class FileSourceTest {
 
     @BeforeEach
     void watch() {
-        source = source("t/*.json", "t/more.yml");
+        source = source("t/*.json", "t/more*.yml");
     }
 
     private FileSource source(String... patterns) {
@@ -65,6 +65,18 @@ class FileSourceTest {
         write("other.yml", "- targets: [d:1]\n");
 
         assertThat(names(source.poll())).containsExactly("a:1", "b:1", "c:1");
+    }
+
+    @Test
+    void aNamedFileIsReportedUntilItExists() throws IOException {
+        source = source("t/a.json");
+        assertThat(source.poll().problems())
+                .extracting(DiscoveryProblem::reason)
+                .containsExactly(DiscoveryFailure.NOT_FOUND);
+
+        write("a.json", naming("a:1"));
+        assertThat(polledTwice().problems()).isEmpty();
+        assertThat(names(source.poll())).containsExactly("a:1");
     }
 
     @Test

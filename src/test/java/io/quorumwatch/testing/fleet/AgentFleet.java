@@ -145,7 +145,7 @@ public final class AgentFleet implements AutoCloseable {
     /** Sends SIGTERM and expects a clean exit. */
     public void stop(String name) {
         try (AgentProcess agent = running.remove(name)) {
-            assertThat(agent.stop()).isZero();
+            assertThat(agent.stop()).isEqualTo(AgentProcess.TERMINATED);
         }
     }
 

@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 /** The packaged agent in a process of its own, on a port that it picks itself and tells in its log. */
 public final class AgentProcess implements AutoCloseable {
 
+    /** The exit code after SIGTERM. */
+    public static final int TERMINATED = 143;
+
     /** In the JSON form of the log and in its text form. */
     private static final Pattern LISTEN = Pattern.compile("listen\"?[:=]\"([^\"]+)\"");
 
