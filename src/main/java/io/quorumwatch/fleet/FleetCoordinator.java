@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,10 +82,12 @@ public final class FleetCoordinator extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        listen();
-        loop = new PollLoop(Timers.of(vertx), clock, INTERVAL, this::tick);
-        loop.start(Duration.ZERO);
-        return Future.succeededFuture();
+        return vertx.executeBlocking(Executors.callable(() -> WireFormat.prepare(Replicator.Update.class)))
+                .onSuccess(prepared -> {
+                    listen();
+                    loop = new PollLoop(Timers.of(vertx), clock, INTERVAL, this::tick);
+                    loop.start(Duration.ZERO);
+                });
     }
 
     @Override

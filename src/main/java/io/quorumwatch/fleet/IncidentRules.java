@@ -3,6 +3,7 @@ package io.quorumwatch.fleet;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.time.Instants;
@@ -10,10 +11,13 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +51,9 @@ final class IncidentRules {
             return current == null || !current.open()
                     ? current
                     : resolve(current, conclusion(current, opinions.get(0)), now);
+        }
+        for (Opinion opinion : opinions) {
+            content = including(content, opinion.open());
         }
         if (current == null || !current.open()) {
             return new SharedIncident(
@@ -108,6 +115,38 @@ final class IncidentRules {
     private static Incident conclusion(SharedIncident current, Opinion first) {
         Incident resolved = first.incident();
         return resolved != null && first.watch().equals(current.source()) ? resolved : current.incident();
+    }
+
+    /** Adds what fires only in the other incident, with its causes. It may concern another audience, which must be notified too. */
+    private static Incident including(Incident content, @Nullable Incident other) {
+        if (other == null) {
+            return content;
+        }
+        Set<Topic> known = firing(content).map(IncidentCondition::topic).collect(Collectors.toSet());
+        List<IncidentCondition> added =
+                firing(other).filter(each -> !known.contains(each.topic())).toList();
+        if (added.isEmpty()) {
+            return content;
+        }
+        Map<Topic, IncidentCondition> conditions = new LinkedHashMap<>();
+        Stream.concat(content.conditions().stream(), added.stream())
+                .forEach(each -> conditions.put(each.topic(), each));
+        Map<List<Object>, RankedCause> causes = new LinkedHashMap<>();
+        Stream.concat(content.causes().stream(), added.stream().map(other::causeOf))
+                .forEach(each -> causes.putIfAbsent(List.of(each.cause(), each.subjects()), each));
+        return new Incident(
+                content.watched(),
+                content.id(),
+                content.state(),
+                content.at(),
+                content.openedAt(),
+                null,
+                Collections.max(List.of(content.severity(), other.severity())),
+                conditions.values().stream()
+                        .sorted(Comparator.comparing(IncidentCondition::severity)
+                                .reversed())
+                        .toList(),
+                List.copyOf(causes.values()));
     }
 
     private static boolean exceeds(Incident one, Incident other) {

@@ -39,6 +39,12 @@ final class WireFormat {
 
     private WireFormat() {}
 
+    /** Builds the codecs of a type, which takes too long for an event loop. */
+    static void prepare(Class<?> type) {
+        MAPPER.readerFor(type);
+        MAPPER.writerFor(type);
+    }
+
     static Buffer encode(Object message) {
         try {
             return Buffer.buffer().appendByte(VERSION).appendBytes(Gzip.compress(MAPPER.writeValueAsBytes(message)));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -103,5 +104,23 @@ class SecondOpinionTest {
         single.run(30);
         assertThat(single.watching()).contains(single.ranked(1));
         assertThat(single.received).isEmpty();
+    }
+
+    @Test
+    void conditionsThatOnlyOneOwnerSeesAreAllNotified() {
+        first.ownFaults.add("fsync-slow");
+        fleet.ranked(1).ownFaults.add("attestation-refused");
+        fleet.run(90);
+        assertThat(fleet.received.get(fleet.received.size() - 1).conditions())
+                .extracting(IncidentCondition::condition)
+                .containsExactlyInAnyOrder("fsync-slow", "attestation-refused");
+
+        first.ownFaults.clear();
+        fleet.run(20);
+        assertThat(fleet.notifications()).doesNotContain(IncidentState.RESOLVED);
+
+        fleet.ranked(1).ownFaults.clear();
+        fleet.run(20);
+        assertThat(fleet.notifications()).containsOnlyOnce(IncidentState.OPENED).endsWith(IncidentState.RESOLVED);
     }
 }

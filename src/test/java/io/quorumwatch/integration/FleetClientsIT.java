@@ -56,6 +56,9 @@ class FleetClientsIT {
                                 Stream.of(http.base().getPort()))
                         .map(port -> "127.0.0.1:" + port)
                         .toList());
+        assertThat(fleet.agent(idle).process().output())
+                .as("the JSON log")
+                .noneMatch(line -> line.contains("com.hazelcast"));
         assertPushedLogsReach(owners, http);
         assertMaintenanceReaches(owners, http);
         assertTheWebUiShows(http);

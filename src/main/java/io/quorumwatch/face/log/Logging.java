@@ -99,6 +99,8 @@ public final class Logging implements AutoCloseable {
         context.getLogger("io.vertx.core.eventbus.impl.MessageConsumerImpl").setLevel(Level.ERROR);
         // These log a stack trace for every retry towards a lost peer; the fleet transport reports the loss once.
         Level clustering = own.equals(Level.DEBUG) ? Level.INFO : Level.OFF;
+        // Hazelcast logs through java.util.logging until it has read its own configuration.
+        System.setProperty("hazelcast.logging.type", "slf4j");
         context.getLogger("com.hazelcast").setLevel(clustering);
         context.getLogger("io.vertx.spi.cluster").setLevel(clustering);
         context.getLogger("io.vertx.core.eventbus.impl.clustered").setLevel(clustering);
