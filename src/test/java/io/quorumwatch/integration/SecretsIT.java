@@ -88,7 +88,14 @@ class SecretsIT {
             });
             outputs.put("bus", bus.bodies().toString());
             Stream.concat(
-                            Stream.of("/health", "/readyz", "/metrics", "/api/v1/incidents", "/api/v1/blind-spots"),
+                            Stream.of(
+                                    "/health",
+                                    "/readyz",
+                                    "/metrics",
+                                    "/api/v1/incidents",
+                                    "/api/v1/blind-spots",
+                                    "/api/v1/clusters",
+                                    "/runbook/etcd"),
                             PROFILES.stream()
                                     .flatMap(name -> Stream.of("", "/messages", "/safe-to-restart?member=rpc")
                                             .map(rest -> "/api/v1/clusters/" + name + rest)))
@@ -116,6 +123,7 @@ class SecretsIT {
                             .out())
                     .contains("REDACTED");
         }
+        assertThat(run("notify", "test", "--config", config).out()).contains("slack", "pagerduty");
         for (String what : List.of("rules", "runbook")) {
             assertThat(run("generate", what, "--config", config).code()).isZero();
         }
@@ -190,6 +198,24 @@ class SecretsIT {
                         Map.of(
                                 "alertmanagers",
                                 List.of(url("am"), url("moved")),
+                                "slack",
+                                List.of(Map.of(
+                                        "url",
+                                        url("fail"),
+                                        "headers",
+                                        Map.of("X-Key", MARKER),
+                                        "bearer-token",
+                                        MARKER)),
+                                "pagerduty",
+                                List.of(Map.of(
+                                        "url",
+                                        url("drop"),
+                                        "routing-key",
+                                        MARKER,
+                                        "min-severity",
+                                        "info",
+                                        "proxy-url",
+                                        "http://u:" + MARKER + "@" + target)),
                                 "webhooks",
                                 List.of(
                                         Map.of("url-file", write("hook", url("hook")), "secret-file", secret),

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.scrape.ProbePlan.Request;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
@@ -35,6 +36,7 @@ final class Probe {
     private final Promise<ProbeResult> result = Promise.promise();
     private final Map<String, Response> responses = new HashMap<>();
     private Connector.@Nullable Opened open;
+    private MultiMap sentHeaders = HttpHeaders.headers();
     private boolean responded;
     private boolean loginTried;
 
@@ -105,6 +107,7 @@ final class Probe {
         RequestOptions options = new RequestOptions(opened.request(request.json()))
                 .setURI(target.sibling(request.path()))
                 .putHeader(HttpHeaders.ACCEPT_ENCODING, "identity");
+        sentHeaders = options.getHeaders();
         return session.token == null ? options : options.putHeader(HttpHeaders.AUTHORIZATION, session.token);
     }
 
@@ -131,7 +134,7 @@ final class Probe {
         if (!response.body().stripLeading().startsWith("{")) {
             return "";
         }
-        return response.status() == 200 ? response.body() : target.scrub(response.body());
+        return response.status() == 200 ? response.body() : target.scrub(response.body(), sentHeaders);
     }
 
     private Future<Connector.Opened> connect() {

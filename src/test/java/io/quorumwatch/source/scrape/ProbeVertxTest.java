@@ -20,6 +20,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.nio.file.Files;
@@ -124,6 +125,21 @@ class ProbeVertxTest implements ScrapeObserver {
         assertThat(readings.get(0).status().members()).hasSize(1);
         assertThat(requests).containsOnlyOnce("POST /a/v3/auth/authenticate");
         assertThat(String.valueOf(scrapes.get(0).probe())).contains("members").doesNotContain("secret");
+    }
+
+    @Test
+    void aTokenThatAnErrorEchoesIsNotRecorded(Vertx vertx, @TempDir Path files) throws Exception {
+        access = new Access(Files.writeString(files.resolve("token"), "secret-token"), null, null, null, null, false);
+        watch(
+                vertx,
+                "etcd",
+                request -> request.response()
+                        .setStatusCode(403)
+                        .end(JsonObject.of("message", "denied: " + request.getHeader("Authorization"))
+                                .encode()));
+        assertThat(String.valueOf(scrapes.get(0).probe()))
+                .contains("denied: Bearer REDACTED")
+                .doesNotContain("secret");
     }
 
     @Test
