@@ -8,6 +8,7 @@ import io.quorumwatch.cli.agent.LogOptions;
 import io.quorumwatch.cli.agent.ReloadSignal;
 import io.quorumwatch.cli.check.ConfigWarning;
 import io.quorumwatch.cli.console.CommandFailure;
+import io.quorumwatch.cli.console.ConfigFileOption;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigLoader;
@@ -19,10 +20,8 @@ import io.quorumwatch.profile.Profiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,13 +44,10 @@ final class RunCommand implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final ConfigWatcher watcher = new ConfigWatcher();
+    private volatile boolean secured;
 
-    @Option(
-            names = {"-c", "--config"},
-            required = true,
-            paramLabel = "FILE",
-            description = "Configuration file")
-    private @Nullable Path file;
+    @Mixin
+    private ConfigFileOption file = new ConfigFileOption();
 
     @Option(
             names = "--reload-on-change",
@@ -69,7 +65,7 @@ final class RunCommand implements Callable<Integer> {
 
         // First of all: a signal that nobody waits for ends the process.
         ReloadSignal signal = ReloadSignal.await();
-        Path path = Objects.requireNonNull(file);
+        Path path = file.path();
         Profiles profiles = Profiles.load();
         ConfigVocabulary vocabulary = Commands.vocabulary(profiles);
         AgentConfig config = load(path, vocabulary).config();
@@ -94,7 +90,12 @@ final class RunCommand implements Callable<Integer> {
         watcher.reset();
         AgentConfig config = listen.applyTo(ConfigLoader.load(path, vocabulary, watcher::track));
         Path web = config.http().webConfigFile();
-        return new Loaded(config, web == null ? WebConfig.OPEN : WebConfigLoader.load(web, watcher::track));
+        if (secured && web != null && web.toFile().length() == 0) {
+            throw CommandFailure.failed(web + " is empty; to turn off authentication, remove http.web-config-file");
+        }
+        WebConfig security = web == null ? WebConfig.OPEN : WebConfigLoader.load(web, watcher::track);
+        secured = !security.equals(WebConfig.OPEN);
+        return new Loaded(config, security);
     }
 
     /** A new file is taken over as a whole or not at all; a bad one changes nothing and is heard of. */

@@ -83,7 +83,7 @@ final class ClusterReader {
             section.missing("members", "at least one member, or discover with file-sd or dns");
         }
         if (!discovers) {
-            checkTls(section.find("tls"), members);
+            checkTls(section.find("tls", "tls-config"), members);
             if (profile != null) {
                 checkCommittee(parameterSection, parameters, vocabulary.voters(profile), members);
             }

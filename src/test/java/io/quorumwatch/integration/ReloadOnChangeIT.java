@@ -2,6 +2,7 @@ package io.quorumwatch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.ChildProcess;
@@ -57,6 +58,21 @@ class ReloadOnChangeIT {
             assertThat(agent.output())
                     .filteredOn(line -> line.contains("config_reload_failed"))
                     .hasSize(2);
+        }
+    }
+
+    @Test
+    void aTruncatedWebConfigurationDoesNotTurnOffAuthentication() throws IOException {
+        String hash = BCrypt.withDefaults().hashToString(BCrypt.MIN_COST, "password".toCharArray());
+        Path web = Files.writeString(volume.resolve("web.yaml"), "basic_auth_users: {user: '" + hash + "'}");
+        String http = "http: {listen: '127.0.0.1:0', web-config-file: '" + web + "'}\n";
+        try (AgentProcess agent = AgentProcess.run(http + config("kv", "metrics: '" + member + "'"))) {
+            Files.writeString(web, "");
+            agent.process().signal("HUP");
+
+            assertThat(await(agent.process(), "config_reload_failed").getString("error"))
+                    .contains("is empty");
+            assertThat(agent.http().get("/livez").status()).isEqualTo(401);
         }
     }
 

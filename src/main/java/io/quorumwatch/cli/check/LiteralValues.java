@@ -3,6 +3,7 @@ package io.quorumwatch.cli.check;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.ReceiverConfig.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -22,6 +23,9 @@ final class LiteralValues {
         values.check("agent.journal-directory", config.agent().journalDirectory());
         config.notification().alertmanagers().forEach(url -> values.check("notify.alertmanagers", url));
         config.notification().webhooks().forEach(webhook -> values.check("notify.webhooks", webhook.url()));
+        config.notification().receivers().stream()
+                .filter(each -> each.kind() == Kind.SLACK || each.kind() == Kind.PAGERDUTY)
+                .forEach(each -> values.check("notify." + each.kind().key(), each.url()));
         config.clusters().forEach(values::checkCluster);
         return values.warnings;
     }
