@@ -3,14 +3,15 @@
 
 /** @import { BlindSpot, Cluster, Finding, Verdict } from './types.js' */
 import { html, nothing } from './lit-html.js';
-import { groupBy, label, names } from './format.js';
+import { capitalise, groupBy, label, names } from './format.js';
 import { badge, severityBadge, table, time } from './widgets.js';
 
 /** Describes findings that share a summary. @param {Finding[]} findings */
 export function findingText(findings) {
   const summary = findings[0].summary ?? label(findings[0].condition);
   const subjects = names(findings.map(({ subject }) => subject));
-  return !subjects || summary.split(' ').includes(subjects) ? summary : `${summary}: ${subjects}`;
+  if (summary.startsWith(`${subjects} `)) return summary;
+  return capitalise(!subjects || summary.split(' ').includes(subjects) ? summary : `${summary}: ${subjects}`);
 }
 
 /** @param {Cluster} cluster @param {number} now */

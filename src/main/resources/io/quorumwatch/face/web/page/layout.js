@@ -13,6 +13,10 @@ import { SYMBOLS, badge, notice, statusTone } from './widgets.js';
 
 /** @type {Record<string, string>} */
 const AGENT_PROBLEMS = {
+  lagging: 'Short of CPU, so results may be delayed',
+  joining: 'Joining the fleet',
+  'cut-off': 'An agent cannot reach a cluster that another one can',
+  'config-differs': 'The agents have different configurations',
   'most-looks-fail': 'Most scrapes fail',
   'not-looked-yet': 'Starting',
   'notifier-failing': 'Notification delivery is failing',
