@@ -151,9 +151,9 @@ public final class Agent extends VerticleBase {
     public Future<?> start() {
         BusCodec.registerAll(vertx.eventBus());
         started = ifServing(() -> parts.start(face))
-                .compose(done -> parts.startInOrder(desks.verticles()))
                 .compose(done -> parts.start(new SubscriberEndpoint(atStart, this::health)))
-                .compose(done -> desks.resume())
+                .compose(done -> parts.startInOrder(desks.verticles()))
+                .compose(done -> desks.resume(inForce.asked()))
                 .compose(done -> parts.start(discovery))
                 .compose(done -> discovery.watch(inForce.asked()))
                 .compose(inForce::expect)

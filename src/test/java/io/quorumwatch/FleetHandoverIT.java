@@ -129,6 +129,10 @@ class FleetHandoverIT {
                 .extracting(Incident::id)
                 .containsOnly(spare.agent().openIncidents().get(0).id());
 
+        Eventually.passes(
+                "no other agent has the cluster",
+                Waiting.LIMIT,
+                () -> assertThat(spare.registry().scrape()).contains("quorumwatch_fleet_agents 1"));
         await(spare.agent().reload(config("renamed", url)));
         Eventually.passes("the reload takes effect", Waiting.LIMIT, () -> {
             assertThat(published).anyMatch(Incident::resolved);

@@ -1,6 +1,7 @@
 package io.quorumwatch.assembly;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
@@ -29,6 +30,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,10 +104,16 @@ public final class Desks {
     }
 
     /** Goes on where an agent before this one stopped, when clusters are watched. */
-    public Future<Void> resume() {
+    public Future<Void> resume(AgentConfig config) {
         if (journal.isKept()) {
             journalNews.begin();
         }
+        // Restored resolutions can be sent before the clusters are watched, and need their labels.
+        Set<String> resolved =
+                journal.remembered().resolved().stream().map(Incident::watched).collect(Collectors.toSet());
+        notifier.watch(plans.of(config.clusters().stream()
+                .filter(cluster -> resolved.contains(cluster.name()))
+                .toList()));
         return notifier.resume(journal.remembered()).compose(told -> seed(journal.remembered()));
     }
 

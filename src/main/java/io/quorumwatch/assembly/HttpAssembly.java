@@ -68,8 +68,8 @@ public final class HttpAssembly {
 
         face = new WebFace(
                 new WebSettings(config.http().host(), config.http().port(), web, WebLimits.DEFAULT), served, clock);
-        String name = fleet == null ? config.agent().id() : fleet.transport().self();
-        desks.notifier().identify(name, () -> links.baseUrl(face::actualPort));
+
+        desks.notifier().useBaseUrl(() -> links.baseUrl(face::actualPort));
     }
 
     private static LogIntake localLogs(Sources sources) {

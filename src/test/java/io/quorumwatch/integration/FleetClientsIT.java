@@ -100,7 +100,7 @@ class FleetClientsIT {
             browser.open(http.base().resolve("/#/clusters/kv"));
             browser.awaitText("main", "Tolerates 1 failure", "Database size");
             browser.open(http.base().resolve("/#/fleet"));
-            browser.awaitText("main", "3 of 3", "kv");
+            browser.awaitText("main", "3 live agents", "kv");
             browser.checkLayout("real-fleet");
         }
     }

@@ -3,7 +3,6 @@ package io.quorumwatch.face.notify;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.config.ClusterConfig;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -31,18 +30,10 @@ record ClusterContext(
     private static final String KEY_PREFIX = "quorumwatch/";
 
     static ClusterContext of(
-            String cluster, @Nullable WatchPlan plan, String agentId, @Nullable String baseUrl, @Nullable URI runbook) {
+            String cluster, @Nullable WatchPlan plan, @Nullable String baseUrl, @Nullable URI runbook) {
         String served = baseUrl == null ? null : baseUrl + "/runbook/" + encode(cluster);
         String runbookUrl = runbook == null ? served : runbook.toString();
-        if (cluster.equals(ClusterConfig.AGENT)) {
-            // One agent's recovery must not resolve another agent's alert.
-            return new ClusterContext(
-                    new ConditionLookup(WatchPlan.ofAgent()),
-                    Map.of("agent", agentId),
-                    KEY_PREFIX + cluster + "/" + agentId,
-                    baseUrl,
-                    runbookUrl);
-        }
+
         Map<String, String> labels =
                 plan == null ? Map.of() : plan.cluster().options().labels();
         return new ClusterContext(

@@ -16,13 +16,12 @@ final class ClusterContexts {
     /** The resolution of a removed cluster's incident must be routed by the same labels as its opening. */
     private Map<String, WatchPlan> previousPlans = Map.of();
 
-    private String agentId = "quorumwatch";
     private Supplier<@Nullable String> baseUrl = () -> null;
     private @Nullable URI runbook;
     private boolean changed;
 
-    synchronized void identify(String id, Supplier<@Nullable String> externalUrl) {
-        agentId = id;
+    synchronized void useBaseUrl(Supplier<@Nullable String> externalUrl) {
+
         baseUrl = externalUrl;
     }
 
@@ -49,6 +48,6 @@ final class ClusterContexts {
 
     synchronized ClusterContext get(String cluster) {
         WatchPlan plan = (plans.containsKey(cluster) ? plans : previousPlans).get(cluster);
-        return ClusterContext.of(cluster, plan, agentId, baseUrl.get(), runbook);
+        return ClusterContext.of(cluster, plan, baseUrl.get(), runbook);
     }
 }

@@ -90,9 +90,9 @@ public final class Notifier extends VerticleBase {
         gate = fleetGate;
     }
 
-    /** Sets the agent's ID and the source of its external URL, for links. Call before deployment. */
-    public void identify(String agentId, Supplier<@Nullable String> baseUrl) {
-        contexts.identify(agentId, baseUrl);
+    /** Sets the source of the agent's external URL, for links. Call before deployment. */
+    public void useBaseUrl(Supplier<@Nullable String> baseUrl) {
+        contexts.useBaseUrl(baseUrl);
     }
 
     @Override

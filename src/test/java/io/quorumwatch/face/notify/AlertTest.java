@@ -87,7 +87,7 @@ class AlertTest {
         return Alert.of(
                 incident,
                 ClusterContext.of(
-                        cluster.name(), Profiles.load().profile(cluster).plan(cluster), "a1", null, null));
+                        cluster.name(), Profiles.load().profile(cluster).plan(cluster), null, null));
     }
 
     private static IncidentCondition firing(String key, Severity severity) {

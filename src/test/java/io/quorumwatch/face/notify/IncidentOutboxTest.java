@@ -71,9 +71,9 @@ class IncidentOutboxTest {
     @ParameterizedTest
     @EnumSource(names = {"WEBHOOK", "PAGERDUTY"})
     void theDeduplicationKeyDependsOnlyOnTheCluster(Kind kind) {
-        assertThat(deliver(Trouble.outbox(kind, gate), RESOLVED, NEXT_PAGE, Trouble.paging("agent")))
+        assertThat(deliver(Trouble.outbox(kind, gate), RESOLVED, NEXT_PAGE, Trouble.paging("other")))
                 .extracting(body -> new JsonObject(body).getString("dedup_key"))
-                .containsExactly("quorumwatch/kv", "quorumwatch/kv", "quorumwatch/agent/a1");
+                .containsExactly("quorumwatch/kv", "quorumwatch/kv", "quorumwatch/other");
     }
 
     @ParameterizedTest

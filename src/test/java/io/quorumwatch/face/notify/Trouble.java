@@ -54,7 +54,7 @@ final class Trouble {
     }
 
     static ClusterContext context(String cluster) {
-        return ClusterContext.of(cluster, null, "a1", "https://watch.test/prefix", null);
+        return ClusterContext.of(cluster, null, "https://watch.test/prefix", null);
     }
 
     static Outbox outbox(Kind kind, DeliveryGate gate) {

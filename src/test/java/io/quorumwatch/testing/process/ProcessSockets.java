@@ -37,22 +37,21 @@ public final class ProcessSockets {
         }
     }
 
-    /** Returns the TCP listeners and UDP sockets. Hosts other than 127.0.0.1 keep the kernel's hexadecimal form. */
+    /** Returns the TCP listeners. Hosts other than 127.0.0.1 keep the kernel's hexadecimal form. */
     public List<String> listeners() {
-        return Stream.concat(rows("tcp").filter(row -> row[STATE].equals(LISTEN)), rows("udp"))
+        return rows().filter(row -> row[STATE].equals(LISTEN))
                 .map(row -> row[LOCAL].contains(LOOPBACK) ? "127.0.0.1:" + port(row[LOCAL]) : row[LOCAL])
                 .toList();
     }
 
     /** Returns whether the process holds the other end of an accepted connection. */
     boolean isClient(Socket accepted) {
-        return rows("tcp")
-                .anyMatch(
+        return rows().anyMatch(
                         row -> port(row[LOCAL]) == accepted.getPort() && port(row[REMOTE]) == accepted.getLocalPort());
     }
 
-    private Stream<String[]> rows(String protocol) {
-        return Stream.of(protocol, protocol + "6")
+    private Stream<String[]> rows() {
+        return Stream.of("tcp", "tcp6")
                 .flatMap(table ->
                         lines(process.resolve("net").resolve(table)).stream().skip(1))
                 .map(line -> line.strip().split(" +", -1))
