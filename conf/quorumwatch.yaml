@@ -30,9 +30,19 @@ http:
   # TLS and basic authentication, in the format of the Prometheus exporter toolkit.
   # e.g. web-config-file: web.yaml
 
+  # Base URL of the links in notifications. Default: the listen address.
+  # e.g. external-url: https://quorumwatch.example.org
+
+  # Bearer token that enables "quorumwatch maintenance add" and "end". Without it, the API is read-only.
+  # e.g. write-token-file: write.token
+
+# Shares the clusters with other agents. Off loopback, add tls: {ca-file, cert-file, key-file}. Requires a restart.
+# e.g. fleet: {listen: "127.0.0.1:5701", peers: ["127.0.0.1:5701", "127.0.0.1:5702"], replicas: 2}
+
 notify:
   # Alertmanager base URLs. Each receives one QuorumwatchIncident alert per cluster and audience.
-  # To keep a URL out of this file, write {url-file: FILE}.
+  # To keep a URL out of this file, write {url-file: FILE}. Every receiver also takes basic-auth, bearer-token-file, tls, headers
+  # and proxy-url. Try them with: quorumwatch notify test --config FILE
   #alertmanagers: []
   # e.g. alertmanagers: ["http://127.0.0.1:9093"]
 
@@ -41,9 +51,14 @@ notify:
   #webhooks: []
   # e.g. webhooks: [{url: "http://127.0.0.1:9000/hook", secret-file: hook.secret}]
 
+  # Slack incoming webhooks and PagerDuty Events v2 integrations.
+  # e.g. slack: [{url: "https://hooks.example.org/services/KEY", min-severity: info}]
+  # e.g. pagerduty: [{routing-key-file: pagerduty.key, min-severity: page}]
+
 # Maintenance windows silence notifications. They do not change /health.
 #   clusters, members: what is under maintenance; default: all
 #   from, until: timestamps with a UTC offset; without "from" the window starts immediately
+#   for: a duration instead of "until"; needs "from"
 #   outage: also silence cluster-wide failures such as quorum loss. Data loss and security conditions always notify.
 #maintenance: []
 # e.g. maintenance: [{clusters: [kv], members: [m0], from: 2027-01-15T22:00:00Z, until: 2027-01-15T23:00:00Z, outage: false, reason: new disk}]
