@@ -173,7 +173,8 @@ public final class MonitoredEtcd implements BeforeEachCallback, AfterEachCallbac
                                         .json()
                                         .path("incidents"))
                                 .filteredOn(incident ->
-                                        incident.path("watched").asText().equals("kv"))
+                                        incident.path("watched").asText().equals("kv")
+                                                && !incident.hasNonNull("resolved_at"))
                                 .extracting(incident -> incident.path("id").asText())
                                 .containsExactly(ids)));
     }
