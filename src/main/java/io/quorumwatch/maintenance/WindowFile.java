@@ -1,13 +1,13 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.disk.DirectoryLock;
+import io.quorumwatch.disk.DurableFiles;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,13 +52,11 @@ final class WindowFile {
             if (stored.damaged()) {
                 // Named after the content, so that retries do not pile up copies.
                 byte[] content = Files.readAllBytes(file);
-                sync(Files.write(directory.resolve(BACKUP_PREFIX + UUID.nameUUIDFromBytes(content)), content));
+                DurableFiles.write(directory.resolve(BACKUP_PREFIX + UUID.nameUUIDFromBytes(content)), content);
             }
             WindowSet merged = set.merge(stored.set()).prune(now);
             if (stored.damaged() || !merged.equals(stored.set())) {
-                Path next = directory.resolve(NAME + ".new");
-                sync(Files.write(next, WindowCodec.encode(merged).getBytes()));
-                Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.replace(file, WindowCodec.encode(merged).getBytes());
                 syncDirectory();
             }
             return merged;
@@ -74,12 +72,6 @@ final class WindowFile {
             }
         }
         return backups.stream().sorted().toList();
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
     }
 
     private void syncDirectory() {

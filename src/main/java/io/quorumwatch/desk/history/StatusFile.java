@@ -4,14 +4,13 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.disk.DirectoryLock;
+import io.quorumwatch.disk.DurableFiles;
 import io.quorumwatch.disk.FormatVersion;
 import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -81,20 +80,15 @@ public final class StatusFile implements AutoCloseable {
     /** Replaces the file atomically. */
     public void save() throws IOException {
         StatusHistory.Checkpoint checkpoint = history.checkpoint();
-        Path temporary = file.resolveSibling("status.json.tmp");
-        MAPPER.writeValue(
-                temporary.toFile(),
-                Map.of(
+        DurableFiles.replace(
+                file,
+                MAPPER.writeValueAsBytes(Map.of(
                         FormatVersion.FIELD,
                         VERSION,
                         "newest_interval",
                         checkpoint.newestInterval(),
                         "clusters",
-                        checkpoint.clusters()));
-        try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            written.force(true);
-        }
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+                        checkpoint.clusters())));
     }
 
     @Override

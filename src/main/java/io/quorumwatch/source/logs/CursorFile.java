@@ -5,15 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.disk.DirectoryLock;
+import io.quorumwatch.disk.DurableFiles;
 import io.quorumwatch.disk.FormatVersion;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -100,20 +97,7 @@ final class CursorFile implements AutoCloseable {
         Map<String, String> fields = new TreeMap<>(cursors);
         // A string, because releases without a version marker reject other values.
         fields.put(FormatVersion.FIELD, String.valueOf(VERSION));
-        Path next = directory.resolve(NAME + ".new");
-        try (FileChannel channel = FileChannel.open(
-                next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            ByteBuffer buffer = ByteBuffer.wrap(JSON.writeValueAsBytes(fields));
-            while (buffer.hasRemaining()) {
-                if (channel.write(buffer) < 0) {
-                    throw new IOException(next + " cannot be written");
-                }
-            }
-            channel.force(true);
-        }
-        Path moved = Files.move(
-                next, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        assert moved != null;
+        DurableFiles.replace(directory.resolve(NAME), JSON.writeValueAsBytes(fields));
     }
 
     /** Lets others write. */

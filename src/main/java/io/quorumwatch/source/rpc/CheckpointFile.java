@@ -1,12 +1,11 @@
 package io.quorumwatch.source.rpc;
 
 import io.quorumwatch.disk.DirectoryLock;
+import io.quorumwatch.disk.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +50,7 @@ final class CheckpointFile implements AutoCloseable {
             lock = DirectoryLock.take(directory, file.getFileName() + ".lock");
         }
         Path next = directory.resolve(file.getFileName() + ".new");
-        Files.write(next, content);
-        try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
+        DurableFiles.write(next, content);
         if (backup != null && Files.exists(file)) {
             Files.move(file, backup);
         }

@@ -1,0 +1,29 @@
+package io.quorumwatch.disk;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/** Synced writes and atomic replacement of whole files. Every method blocks. */
+public final class DurableFiles {
+
+    private DurableFiles() {}
+
+    /** Writes a file and syncs it to disk. */
+    public static void write(Path file, byte[] content) throws IOException {
+        Files.write(file, content);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+    }
+
+    /** Replaces a file atomically. The directory is not synced, so a power loss can undo the replacement. */
+    public static void replace(Path file, byte[] content) throws IOException {
+        Path next = file.resolveSibling(file.getFileName() + ".new");
+        write(next, content);
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}
