@@ -36,7 +36,6 @@ import io.quorumwatch.time.PauseWatch;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -237,11 +236,11 @@ public final class Agent extends VerticleBase {
 
     private Future<Void> apply(AgentConfig next) {
         if (fleet != null) {
-            return desks.tell(next.notification()).compose(told -> fleet.reload(next));
+            return desks.tell(next.notification()).compose(changed -> fleet.reload(next));
         }
         inForce.ask(next);
         return desks.tell(next.notification())
-                .compose(told -> discovery.watch(next))
+                .compose(changed -> discovery.watch(next))
                 .compose(found -> inForce.isAsked(next) ? inForce.apply(found) : inForce.applied());
     }
 
@@ -319,8 +318,6 @@ public final class Agent extends VerticleBase {
     }
 
     private Future<Void> grace() {
-        Promise<Void> grace = Promise.promise();
-        new Alarm(Timers.of(vertx), clock, grace::complete).setIn(GRACE);
-        return grace.future();
+        return Alarm.after(Timers.of(vertx), clock, GRACE);
     }
 }

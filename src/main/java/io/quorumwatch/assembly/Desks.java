@@ -114,7 +114,7 @@ public final class Desks {
         notifier.watch(plans.of(config.clusters().stream()
                 .filter(cluster -> resolved.contains(cluster.name()))
                 .toList()));
-        return notifier.resume(journal.remembered()).compose(told -> seed(journal.remembered()));
+        return notifier.resume(journal.remembered()).compose(resumed -> seed(journal.remembered()));
     }
 
     /** Makes the clusters that are watched next continue from this state. */

@@ -8,7 +8,6 @@ import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -72,9 +71,7 @@ public final class FleetLogIntake extends VerticleBase implements LogIntake {
         if (retries == 0) {
             return Future.failedFuture("the log queue is full");
         }
-        Promise<Void> delay = Promise.promise();
-        new Alarm(Timers.of(vertx), clock, delay::complete).setIn(RETRY_INTERVAL);
-        return delay.future().compose(elapsed -> enqueue(body, retries - 1));
+        return Alarm.after(Timers.of(vertx), clock, RETRY_INTERVAL).compose(elapsed -> enqueue(body, retries - 1));
     }
 
     private record ForwardedLog(FleetSources fleet, String cluster, MemberConfig member) implements LogIntake.Log {

@@ -1,5 +1,7 @@
 package io.quorumwatch.time;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.LongSupplier;
@@ -28,6 +30,13 @@ public final class Alarm {
         this.timers = timers;
         this.clock = clock;
         this.ring = ring;
+    }
+
+    /** Returns a future that completes after the delay. */
+    public static Future<Void> after(Timers timers, AgentClock clock, Duration delay) {
+        Promise<Void> elapsed = Promise.promise();
+        new Alarm(timers, clock, elapsed::complete).setIn(delay);
+        return elapsed.future();
     }
 
     /** Rings at that time of the wall clock, at once when it is past; replaces an earlier deadline. */

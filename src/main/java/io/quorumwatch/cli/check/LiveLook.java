@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface LiveLook {
 
     /**
-     * Looks at every member, discovered ones included, and tells of each as soon as it is known, one at a time. Returns when all
-     * have been told of. Blocks.
+     * Scrapes every member, including discovered ones, and reports the results one at a time. Blocks until all are reported.
      *
      * @throws CommandFailure when it cannot look at all
      */

@@ -34,10 +34,10 @@ public final class ScrapedLook implements LiveLook {
     private record Mismatch(String profile, MemberConfig member, TargetLook report) {}
 
     @Override
-    public void lookAtAll(AgentConfig config, Told told) {
+    public void lookAtAll(AgentConfig config, Told listener) {
         try (OneShotScraper scraper = new OneShotScraper()) {
             List<ClusterConfig> clusters = new DiscoveredMembers(scraper.vertx(), profiles, new SystemClock())
-                    .of(config, told::discovered)
+                    .of(config, listener::discovered)
                     .clusters();
             List<Mismatch> mismatches = new ArrayList<>();
             scraper.scrape(clusters, scrape -> {
@@ -50,12 +50,12 @@ public final class ScrapedLook implements LiveLook {
                 if (report.failure() != null && ProfileDetector.reachedServer(look.failure())) {
                     mismatches.add(new Mismatch(cluster.profile(), look.member(), report));
                 } else {
-                    told.looked(report);
+                    listener.looked(report);
                 }
             });
             ProfileDetector detector = ProfileDetector.run(
                     scraper, mismatches.stream().map(Mismatch::member).toList());
-            mismatches.forEach(each -> told.looked(withHint(each, detector.detection(each.member()))));
+            mismatches.forEach(each -> listener.looked(withHint(each, detector.detection(each.member()))));
         }
     }
 

@@ -12,7 +12,7 @@ interface Outbox {
     /** Something has happened to an incident. */
     void hear(Incident incident);
 
-    /** What it is to be told at this time, in one request; null for nothing. */
+    /** Returns the next notification to send, or null if none is due. */
     @Nullable
     Notification next(Instant now);
 

@@ -8,7 +8,6 @@ import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.time.Duration;
@@ -55,9 +54,8 @@ final class RestartRoute {
     }
 
     private Future<Answer> adviseLater(ClusterRequest request, Instant requestedAt, int retries) {
-        Promise<Void> delay = Promise.promise();
-        new Alarm(Timers.of(vertx), clock, delay::complete).setIn(SNAPSHOT_DELAY);
-        return delay.future().compose(elapsed -> advise(request, requestedAt, retries));
+        return Alarm.after(Timers.of(vertx), clock, SNAPSHOT_DELAY)
+                .compose(elapsed -> advise(request, requestedAt, retries));
     }
 
     private Future<Answer> advise(ClusterRequest request, Instant requestedAt, int retries) {
