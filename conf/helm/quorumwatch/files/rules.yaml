@@ -848,4 +848,4 @@ groups:
           severity: page
         annotations:
           summary: '{{ $labels.watched }}: No scraped agent watches the cluster'
-          description: No rule can fire for this cluster. Either it is pinned to agents that are down, or Prometheus does not scrape its agents. /api/v1/fleet lists the assignments.
+          description: No rule can fire for this cluster. Either every agent that has it configured is down, or Prometheus does not scrape its agents. /api/v1/fleet lists the assignments.

@@ -102,7 +102,7 @@ record Alert(
                         Duration.ofMinutes(2),
                         labels(Severity.PAGE, null),
                         "{{ $labels.watched }}: No scraped agent watches the cluster",
-                        "No rule can fire for this cluster. Either it is pinned to agents that are down, or Prometheus does not"
+                        "No rule can fire for this cluster. Either every agent that has it configured is down, or Prometheus does not"
                                 + " scrape its agents. /api/v1/fleet lists the assignments."));
     }
 
