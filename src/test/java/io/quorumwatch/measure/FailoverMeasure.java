@@ -1,7 +1,5 @@
 package io.quorumwatch.measure;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.quorumwatch.testing.fleet.AgentFleet;
 import io.quorumwatch.testing.process.Eventually;
 import java.time.Duration;
@@ -17,6 +15,9 @@ final class FailoverMeasure implements Measure {
     private static final double TAKEOVER_TARGET_SECONDS = 15;
     private static final double SHARE_TOLERANCE = 0.2;
 
+    /** Three optimizing compilers on one small host would leave no CPU for the agents. */
+    private static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1";
+
     @Override
     public String name() {
         return "failover";
@@ -30,7 +31,7 @@ final class FailoverMeasure implements Measure {
                         targets.configuration()
                                 .replaceFirst("agent: .*\n", "")
                                 .replace("poll-every: 1s", "poll-every: 5s"),
-                        "")) {
+                        JAVA_OPTIONS)) {
             fleet.startAll();
             Duration window = effort.pick(Duration.ofSeconds(60), Duration.ofSeconds(10));
             Passage.of(window);
@@ -87,9 +88,9 @@ final class FailoverMeasure implements Measure {
         Eventually.passes(
                 "the survivors notify for all clusters",
                 AgentFleet.TIMEOUT,
-                () -> assertThat(survivors)
-                        .noneMatch(name ->
-                                fleet.view(name).findValuesAsText("notifier").contains(victim)));
+                () -> survivors.forEach(name -> AgentFleet.require(
+                        !fleet.view(name).findValuesAsText("notifier").contains(victim),
+                        name + " relies on " + victim)));
         double notifying = (System.nanoTime() - started) / 1e9;
         fleet.awaitSettled(survivors);
         double replicated = (System.nanoTime() - started) / 1e9;

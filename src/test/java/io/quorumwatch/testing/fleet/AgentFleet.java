@@ -112,20 +112,27 @@ public final class AgentFleet implements AutoCloseable {
         Eventually.passes(names + " share all clusters", TIMEOUT, () -> {
             for (String name : names) {
                 JsonNode view = view(name);
-                assertThat(view.path("joining").asBoolean())
-                        .as("%s is joining", name)
-                        .isFalse();
-                assertThat(view.path("agents").findValuesAsText("id"))
-                        .as("agents seen by %s", name)
-                        .isEqualTo(names);
-                assertThat(view.path("assignments"))
-                        .isNotEmpty()
-                        .allMatch(assignment ->
-                                isSettled(assignment, Math.min(FleetConfig.DEFAULT_REPLICAS, names.size())));
-                assertThat(view.findValuesAsText("notifier"))
-                        .isEqualTo(view(names.get(0)).findValuesAsText("notifier"));
+                JsonNode assignments = view.path("assignments");
+                int replicas = Math.min(FleetConfig.DEFAULT_REPLICAS, names.size());
+                require(!view.path("joining").asBoolean(), name + " is joining");
+                require(
+                        view.path("agents").findValuesAsText("id").equals(names),
+                        name + " sees " + view.path("agents"));
+                require(!assignments.isEmpty(), name + " has no assignments");
+                assignments.forEach(each -> require(isSettled(each, replicas), name + " has " + each));
+                require(
+                        view.findValuesAsText("notifier")
+                                .equals(view(names.get(0)).findValuesAsText("notifier")),
+                        name + " names other notifiers");
             }
         });
+    }
+
+    /** Benchmarks use this class without AssertJ on the class path. */
+    public static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new AssertionError(otherwise);
+        }
     }
 
     private static boolean isSettled(JsonNode assignment, int replicas) {
