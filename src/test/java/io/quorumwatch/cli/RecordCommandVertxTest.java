@@ -8,13 +8,16 @@ import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.NetSocket;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,10 +38,16 @@ class RecordCommandVertxTest {
                 + "\netcd_server_proposals_committed_total 7\n";
     }
 
-    /** Answers like the first for so many requests, and like the other one from then on. */
-    private static FakeAnswer then(FakeAnswer first, int requests, FakeAnswer next) {
-        AtomicInteger asked = new AtomicInteger();
-        return (socket, request) -> (asked.incrementAndGet() <= requests ? first : next).write(socket, request);
+    /** Fails once a scrape has succeeded. The scraper reuses a connection only after a success, so a timeout does not count. */
+    private static FakeAnswer failingAfterOneScrape() {
+        Set<NetSocket> scraped = new HashSet<>();
+        AtomicBoolean failing = new AtomicBoolean();
+        return (socket, request) -> {
+            if (request.startsWith("GET /metrics") && !scraped.add(socket)) {
+                failing.set(true);
+            }
+            (failing.get() ? FakeAnswer.status("503 Service Unavailable", "") : FOLLOWER).write(socket, request);
+        };
     }
 
     private static String cluster(String name, FakeMember... members) {
@@ -70,7 +79,7 @@ class RecordCommandVertxTest {
     void whatHappensWhileItRecordsIsJudgedInTheReplay(Vertx vertx) throws Exception {
         FakeMember leader = FakeMember.start(vertx, LEADER);
         FakeMember follower = FakeMember.start(vertx, FOLLOWER);
-        FakeMember ill = FakeMember.start(vertx, then(FOLLOWER, 5, FakeAnswer.status("503 Service Unavailable", "")));
+        FakeMember ill = FakeMember.start(vertx, failingAfterOneScrape());
 
         Ended recorded = record(cluster("kv", leader, follower, ill), "--for", "3s", "--format", "json");
 
