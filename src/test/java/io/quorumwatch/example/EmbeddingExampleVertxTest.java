@@ -75,14 +75,17 @@ class EmbeddingExampleVertxTest {
     }
 
     @Test
-    void everyJavaBlockOfThePageIsInThisFile() throws IOException {
-        String source =
-                Files.readString(Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
+    void everyJavaBlockOfThePageIsCompiled() throws IOException {
+        String source = sourceOf(getClass()) + sourceOf(FleetSubscriber.class);
         Matcher blocks =
                 Pattern.compile("(?s)```java\\R(.*?)```").matcher(Files.readString(Path.of("src/docs/embedding.md")));
 
         assertThat(blocks.results())
                 .isNotEmpty()
                 .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
+    }
+
+    private static String sourceOf(Class<?> type) throws IOException {
+        return Files.readString(Path.of("src/test/java", type.getName().replace('.', '/') + ".java"));
     }
 }
