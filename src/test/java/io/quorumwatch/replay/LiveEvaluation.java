@@ -99,7 +99,7 @@ final class LiveEvaluation implements AutoCloseable {
     private Vertx withVirtualTimers() {
         return (Vertx) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
-                new Class<?>[] {Vertx.class},
+                vertx.getClass().getInterfaces(),
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "setTimer" -> setTimer((Long) arguments[0], arguments[1]);
                     case "cancelTimer" -> {
