@@ -13,6 +13,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Network faults between an agent and etcd, and between the agents. */
 class FleetPartitionIT {
 
+    private static final String MEMBERS_CHANGED = "fleet_members_changed";
+
     @RegisterExtension
     private final MonitoredEtcd kv = new MonitoredEtcd();
 
@@ -51,6 +53,8 @@ class FleetPartitionIT {
     void bothSidesOfASplitPageAndThenShareOneIncident() {
         AgentFleet fleet = kv.fleet();
         String isolated = kv.notifier();
+        String survivor = AgentFleet.others(isolated).get(0);
+        int changesBefore = fleet.agent(survivor).events(MEMBERS_CHANGED).size();
         fleet.isolate(isolated);
         fleet.awaitSettled(List.of(isolated));
         fleet.awaitSettled(AgentFleet.others(isolated));
@@ -62,6 +66,10 @@ class FleetPartitionIT {
                 "both sides notify",
                 AgentFleet.TIMEOUT,
                 () -> assertThat(kv.notified("opened")).hasSize(2));
+        assertThat(fleet.agent(survivor).events(MEMBERS_CHANGED).stream().skip(changesBefore))
+                .as("the connected agents stay together")
+                .extracting(event -> event.path("agents").asText())
+                .containsOnly(String.join(",", AgentFleet.others(isolated)));
 
         fleet.reconnect();
         fleet.awaitSettled(AgentFleet.NAMES);

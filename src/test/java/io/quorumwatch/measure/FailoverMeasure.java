@@ -36,12 +36,13 @@ final class FailoverMeasure implements Measure {
             Duration window = effort.pick(Duration.ofSeconds(60), Duration.ofSeconds(10));
             Passage.of(window);
             List<Row> rows = new ArrayList<>(steadyState(fleet, clusters, window));
+            // Each victim is the oldest agent, whose loss also makes Hazelcast elect a new master.
             rows.add(takeover(
-                    "SIGSTOP", fleet, "b", () -> fleet.agent("b").process().pause()));
-            fleet.agent("b").process().resume();
+                    "SIGSTOP", fleet, "a", () -> fleet.agent("a").process().pause()));
+            fleet.agent("a").process().resume();
             fleet.awaitSettled(AgentFleet.NAMES);
             Passage.of(window.dividedBy(4));
-            rows.add(takeover("SIGKILL", fleet, "a", () -> fleet.kill("a")));
+            rows.add(takeover("SIGKILL", fleet, "b", () -> fleet.kill("b")));
             return rows;
         }
     }

@@ -12,6 +12,7 @@ import io.quorumwatch.testing.process.TcpProxy;
 import io.quorumwatch.testing.process.WorkDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -156,8 +157,18 @@ public final class AgentFleet implements AutoCloseable {
         }
     }
 
-    /** Drops all traffic between this agent and the others. */
+    /** Drops all traffic between this agent and the others. As in a real partition, they do not notice at the same time. */
     public void isolate(String name) {
+        String first = others(name).get(0);
+        nodes.get(name).proxies().forEach(proxy -> proxy.block(agent(first).process()));
+        nodes.get(first).proxies().forEach(proxy -> proxy.block(agent(name).process()));
+        Eventually.passes(
+                first + " misses a heartbeat of " + name,
+                TIMEOUT,
+                () -> assertThat(view(first).path("agents"))
+                        .filteredOn(agent -> agent.path("id").asText().equals(name))
+                        .allMatch(agent -> Instant.parse(agent.path("last_seen_at").asText())
+                                .isBefore(Instant.now().minusSeconds(3))));
         nodes.get(name).proxies().forEach(TcpProxy::blockAll);
         others(name).stream()
                 .map(nodes::get)

@@ -24,11 +24,13 @@ final class HazelcastSettings {
             "hazelcast.logging.type", "slf4j",
             "hazelcast.health.monitoring.level", "OFF");
 
-    /** The defaults suit a data grid: a minute to remove a member and five to merge. */
+    /**
+     * The defaults suit a data grid: a minute to remove a member and five to merge. The mastership claim timeout must stay long: it is also
+     * the claim's number of attempts, and a member that has not yet noticed the loss of the master is expelled when they run out.
+     */
     private static final Map<String, String> TIMING = Map.of(
             "hazelcast.heartbeat.interval.seconds", "1",
             "hazelcast.max.no.heartbeat.seconds", "10",
-            "hazelcast.mastership.claim.timeout.seconds", "10",
             "hazelcast.member.list.publish.interval.seconds", "5",
             "hazelcast.wait.seconds.before.join", "0",
             "hazelcast.max.join.seconds", "20",
