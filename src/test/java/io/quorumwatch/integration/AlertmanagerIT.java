@@ -41,7 +41,7 @@ class AlertmanagerIT {
                 before = onlyAlert(alertmanager);
                 assertThat(before.at("/labels/watched").asText()).isEqualTo("kv");
                 assertThat(before.at("/annotations/cause").asText())
-                        .startsWith("member-stopped of " + etcd.member(0).name());
+                        .startsWith("member-stopped on " + etcd.member(0).name());
                 assertThat(agent.http()
                                 .get("/metrics")
                                 .metrics()

@@ -44,8 +44,7 @@ public final class Bonds {
         Count count = Count.of(file, member);
         return Fact.of(
                 count.allLost() ? Truth.TRUE : count.kept > 0 ? Truth.FALSE : Truth.UNKNOWN,
-                () -> "all " + count.answering + " peers of " + member.name() + " that respond have lost their "
-                        + file.term("link") + " to it",
+                () -> "every responding peer has lost its " + file.term("link") + " to " + member.name(),
                 () -> count.kept + " of " + count.answering + " peers of " + member.name() + " have kept their "
                         + file.term("link") + " to it",
                 unknown);

@@ -92,7 +92,7 @@ record Alert(SortedMap<String, String> labels, SortedMap<String, String> annotat
     }
 
     private static String cause(RankedCause cause) {
-        String about = cause.subjects().isEmpty() ? "" : " of " + String.join(", ", cause.subjects());
+        String about = cause.subjects().isEmpty() ? "" : " on " + String.join(", ", cause.subjects());
         return cause.cause() + about + " (" + cause.likelihood().word().replace('_', ' ') + ")";
     }
 

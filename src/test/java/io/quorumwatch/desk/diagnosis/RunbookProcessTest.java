@@ -59,7 +59,7 @@ class RunbookProcessTest {
                 .ranking()
                 .begins(MEMBER_STOPPED, VERY_LIKELY, "m2")
                 .knows(MEMBER_STOPPED, "refused connections since 2026-05-01T12:00:31Z")
-                .knows(MEMBER_STOPPED, "all 2 peers of m2 that respond have lost their bond to it")
+                .knows(MEMBER_STOPPED, "every responding peer has lost its bond to m2")
                 .advises(MEMBER_STOPPED, "127.0.0.1")
                 .doesNotName(MEMBER_FROZEN, NETWORK_PARTITION);
     }

@@ -48,7 +48,7 @@ class AlertmanagerOutboxTest {
                     .containsEntry("audience", "on-call");
             assertThat(alert.getJsonObject("annotations").getMap())
                     .containsEntry("summary", "kv: quorum-margin")
-                    .containsEntry("cause", "member-stopped of m2 (very likely)")
+                    .containsEntry("cause", "member-stopped on m2 (very likely)")
                     .containsEntry("next", "start m2")
                     .containsEntry("incident", "kv-1");
             assertThat(alert.getInstant("startsAt")).isEqualTo(START);
