@@ -167,7 +167,8 @@ public final class AgentFleet implements AutoCloseable {
                 TIMEOUT,
                 () -> assertThat(view(first).path("agents"))
                         .filteredOn(agent -> agent.path("id").asText().equals(name))
-                        .allMatch(agent -> Instant.parse(agent.path("last_seen_at").asText())
+                        .allMatch(agent -> Instant.parse(
+                                        agent.path("last_seen_at").asText())
                                 .isBefore(Instant.now().minusSeconds(3))));
         nodes.get(name).proxies().forEach(TcpProxy::blockAll);
         others(name).stream()
