@@ -134,6 +134,17 @@ enum FuzzTarget {
                         thresholds: {raft-lag-entries: 10}
                         discover: {dns: {name: _m._tcp.localhost, type: SRV}}
                         members: [{name: m, role: committee, metrics: "http://127.0.0.1:9100", logs: {journal: {unit: u}}}]
+                    """, """
+                    x-defaults: &defaults {profile: etcd, scrape_interval: 1.5s, labels: {team: a}}
+                    agent: {journal-directory: "~/${FUZZ_UNSET:-state}/$${A}"}
+                    http: {listen: ":9745", external-url: "https://localhost/q/"}
+                    fleet: {name: a, listen: "127.0.0.1:5701", peers: ["127.0.0.1:5701"], event-bus: {listen: "127.0.0.1:5801"}}
+                    notify:
+                      alertmanagers: ["http://u:p@am_1:9093", {url: "localhost:9093", http_config: {bearer_token: t}}]
+                      slack: [{url: "https://localhost/s", min-severity: page, proxy-url: "socks5://u:p@localhost:1"}]
+                      pagerduty: [{routing-key: 0123456789abcdef0123456789abcdef, headers: {A: b}}]
+                    maintenance: [{from: 2027-01-22 22:00 +0100, for: 1w, outage: yes}]
+                    clusters: [{<<: *defaults, name: c, agents: a, members: ["db_1:2379", "[::1]:2379/x"]}]
                     """);
         }
 
