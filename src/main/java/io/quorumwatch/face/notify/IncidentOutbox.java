@@ -30,12 +30,20 @@ final class IncidentOutbox implements Outbox {
         /** The latest change that this notification stands for. */
         private Incident covers;
 
+        /** The incident's first notification, which may be this one; null once the receiver is known to have it. */
+        private @Nullable Incident opening;
+
         private boolean rejected;
 
-        private Entry(Incident incident, long sequence) {
+        private Entry(Incident incident, @Nullable Incident opening, long sequence) {
             this.incident = incident;
+            this.opening = opening;
             this.sequence = sequence;
             covers = incident;
+        }
+
+        private Incident content() {
+            return opening == null ? incident : incident.in(IncidentState.OPENED);
         }
     }
 
@@ -69,13 +77,14 @@ final class IncidentOutbox implements Outbox {
             notified.remove(id);
             // Unless this agent saw the incident open, another agent may have notified it.
             if (filtered.remove(id) != IncidentState.OPENED) {
-                enqueue(incident);
+                enqueue(incident, null);
             }
         } else if (notified.containsKey(id)) {
             update(incident);
         } else if (receiver.wants(incident)) {
             notified.put(id, incident);
-            enqueue(filtered.remove(id) == null ? incident : incident.in(IncidentState.OPENED));
+            boolean first = filtered.remove(id) != null || incident.state() == IncidentState.OPENED;
+            enqueue(incident, first ? incident : null);
         } else {
             filtered.putIfAbsent(id, incident.state());
         }
@@ -85,8 +94,7 @@ final class IncidentOutbox implements Outbox {
         Entry queued = queue.get(change.id());
         if (receiver.wantsUpdate(notified.get(change.id()), change)) {
             notified.put(change.id(), change);
-            boolean first = queued != null && queued.incident.state() == IncidentState.OPENED;
-            enqueue(first ? change.in(IncidentState.OPENED) : change);
+            enqueue(change, queued == null ? null : queued.opening);
         } else if (queued != null) {
             queued.covers = change;
         } else if (notified.get(change.id()) != null) {
@@ -95,10 +103,10 @@ final class IncidentOutbox implements Outbox {
         }
     }
 
-    private void enqueue(Incident incident) {
+    private void enqueue(Incident incident, @Nullable Incident opening) {
         queue.remove(incident.id());
         sequence++;
-        queue.put(incident.id(), new Entry(incident, sequence));
+        queue.put(incident.id(), new Entry(incident, opening, sequence));
         if (queue.size() > MAX_QUEUED) {
             queue.remove(queue.keySet().iterator().next());
         }
@@ -115,9 +123,12 @@ final class IncidentOutbox implements Outbox {
             } else if (decision == Decision.WAIT) {
                 blocked.add(cluster);
             } else if (!entry.rejected) {
+                if (entry.opening != null && gate.decide(receiver.key(), entry.opening) == Decision.SKIP) {
+                    entry.opening = null;
+                }
                 inFlight = entry;
                 return new Notification(
-                        JsonText.of(format.render(entry.incident, contexts.apply(cluster))), entry.sequence);
+                        JsonText.of(format.render(entry.content(), contexts.apply(cluster))), entry.sequence);
             }
         }
         return null;
@@ -128,6 +139,10 @@ final class IncidentOutbox implements Outbox {
         Entry sent = inFlight;
         if (sent != null && sent.sequence == notification.edition()) {
             complete(sent);
+            Entry later = queue.get(sent.incident.id());
+            if (later != null) {
+                later.opening = null;
+            }
             gate.delivered(receiver.key(), sent.covers);
         }
     }
@@ -154,7 +169,7 @@ final class IncidentOutbox implements Outbox {
 
     @Override
     public List<Incident> queued() {
-        return queue.values().stream().map(entry -> entry.incident).toList();
+        return queue.values().stream().map(Entry::content).toList();
     }
 
     @Override

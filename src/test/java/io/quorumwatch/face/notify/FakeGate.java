@@ -13,6 +13,7 @@ final class FakeGate implements DeliveryGate {
 
     final Map<String, Decision> decisions = new ConcurrentHashMap<>();
     final List<Incident> delivered = new CopyOnWriteArrayList<>();
+    final List<Incident> deliveredElsewhere = new CopyOnWriteArrayList<>();
     volatile boolean current = true;
 
     @Override
@@ -27,7 +28,7 @@ final class FakeGate implements DeliveryGate {
 
     @Override
     public Decision decide(String receiver, Incident change) {
-        return decisions.getOrDefault(change.id(), Decision.SEND);
+        return deliveredElsewhere.contains(change) ? Decision.SKIP : decisions.getOrDefault(change.id(), Decision.SEND);
     }
 
     @Override

@@ -63,6 +63,33 @@ class IncidentOutboxTest {
     }
 
     @Test
+    void aChangeDuringTheFirstRequestDoesNotOpenTheIncidentAgain() {
+        Outbox outbox = Trouble.outbox(Kind.WEBHOOK, gate);
+        outbox.hear(Trouble.opened("kv"));
+        Notification inFlight = outbox.next(LATER);
+        outbox.hear(PAGE.in(IncidentState.CHANGED));
+        outbox.delivered(inFlight, LATER);
+
+        assertThat(states(deliver(outbox))).containsExactly("changed");
+    }
+
+    @Test
+    void aStandbyDoesNotOpenAnIncidentThatAnotherAgentHasOpened() {
+        Outbox outbox = Trouble.outbox(Kind.WEBHOOK, gate);
+        gate.decisions.put(PAGE.id(), Decision.WAIT);
+        assertThat(deliver(outbox, Trouble.opened("kv"), PAGE.in(IncidentState.CHANGED)))
+                .isEmpty();
+
+        gate.decisions.clear();
+        gate.deliveredElsewhere.add(Trouble.opened("kv"));
+        assertThat(states(deliver(outbox))).containsExactly("changed");
+    }
+
+    private static Stream<String> states(List<String> bodies) {
+        return bodies.stream().map(body -> new JsonObject(body).getString("state"));
+    }
+
+    @Test
     void everyAgentPostsToAlertmanager() {
         gate.decisions.put(PAGE.id(), Decision.SKIP);
         assertThat(deliver(Trouble.outbox(Kind.ALERTMANAGER, gate), PAGE)).hasSize(1);

@@ -81,6 +81,7 @@ public final class MonitoredEtcd implements BeforeEachCallback, AfterEachCallbac
     public void afterEach(ExtensionContext context) throws Exception {
         if (fleet != null && context.getExecutionException().isPresent()) {
             System.out.println(fleet.logs());
+            webhooks().forEach(System.out::println);
         }
         while (!resources.isEmpty()) {
             resources.pop().close();
