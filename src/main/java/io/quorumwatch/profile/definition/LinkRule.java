@@ -30,6 +30,22 @@ public record LinkRule(
      *
      * @param family the metric family
      * @param peer the label with the peer's identity
+     * @param sent the matching counter at the sending end; null if there is none
      */
-    public record Heard(String family, String peer) {}
+    public record Heard(
+            String family, String peer, @Nullable Sent sent) {
+
+        public Heard(String family, String peer) {
+            this(family, peer, null);
+        }
+    }
+
+    /**
+     * A counter of what was sent to each peer.
+     *
+     * @param family the metric family
+     * @param peer the label with the peer's identity
+     * @param idleRate the most that keep-alives add to it per second; the receiver does not count those
+     */
+    public record Sent(String family, String peer, double idleRate) {}
 }

@@ -140,6 +140,9 @@ public record Profile(
             families.addAll(links.families());
             if (links.heard() != null) {
                 families.add(links.heard().family());
+                if (links.heard().sent() != null) {
+                    families.add(links.heard().sent().family());
+                }
             }
         }
         if (identity != null) {

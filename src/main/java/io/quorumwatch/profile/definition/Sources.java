@@ -95,7 +95,7 @@ final class Sources {
         Map<String, String> labels = new HashMap<>();
         entry.get("labels").entries().forEach((label, value) -> labels.put(label, labelValue(value)));
         ProfileNode heard = entry.get("heard");
-        heard.allowOnly("metric", "peer");
+        heard.allowOnly("metric", "peer", "sent");
         return new LinkRule(
                 metrics(entry.get("metrics")),
                 labels,
@@ -104,7 +104,19 @@ final class Sources {
                 heard.isAbsent()
                         ? null
                         : new LinkRule.Heard(
-                                metric(heard.get("metric")), heard.get("peer").text()));
+                                metric(heard.get("metric")), heard.get("peer").text(), sent(heard.get("sent"))));
+    }
+
+    private static LinkRule.@Nullable Sent sent(ProfileNode entry) {
+        if (entry.isAbsent()) {
+            return null;
+        }
+        entry.allowOnly("metric", "peer", "idle-rate");
+        double idleRate = entry.has("idle-rate") ? entry.get("idle-rate").number() : 0;
+        if (idleRate < 0) {
+            throw entry.get("idle-rate").invalid("a number that is 0 or more");
+        }
+        return new LinkRule.Sent(metric(entry.get("metric")), entry.get("peer").text(), idleRate);
     }
 
     static @Nullable IdentityRule identity(ProfileNode list) {
