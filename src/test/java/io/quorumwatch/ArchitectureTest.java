@@ -92,11 +92,13 @@ class ArchitectureTest {
                 "config",
                 "time",
                 "desk",
+                "health",
                 "incident",
                 "client",
                 "fleet",
                 "maintenance");
-        onlyKnows("incident", "state", "bus", "catalogue", "config", "time", "desk");
+        onlyKnows("health", "state", "bus", "catalogue", "config", "time", "desk.health");
+        onlyKnows("incident", "state", "bus", "catalogue", "config", "time", "desk", "health");
     }
 
     @Test

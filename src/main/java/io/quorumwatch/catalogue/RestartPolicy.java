@@ -1,6 +1,7 @@
 package io.quorumwatch.catalogue;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,15 +13,44 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ignored conditions that never block a restart
  */
-public record RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Repair> repairs) {
+public record RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Repair> repairs, List<Warning> warnings) {
+
+    /** A policy without warnings. */
+    public RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Repair> repairs) {
+        this(ignored, refusals, repairs, List.of());
+    }
+
+    /** The value that a signal must exceed: the named limit, which a cluster can override, or else {@code value}. */
+    public record Threshold(@Nullable String limit, double value) {
+
+        static final Threshold ZERO = new Threshold(null, 0);
+
+        public double in(WatchPlan plan) {
+            return limit == null ? value : plan.limit(limit);
+        }
+    }
 
     /**
-     * Refuses a restart while a signal is above 0.
+     * Refuses a restart while a signal is above a threshold.
      *
      * @param anyMember whether the signal counts on any member, instead of only on the one to be restarted
      * @param onlyWithLeader whether it counts only while the cluster has a leader
      */
-    public record Refusal(String signal, boolean anyMember, boolean onlyWithLeader, String message) {}
+    public record Refusal(String signal, boolean anyMember, boolean onlyWithLeader, String message, Threshold above) {
+
+        /** A refusal while the signal is above 0. */
+        public Refusal(String signal, boolean anyMember, boolean onlyWithLeader, String message) {
+            this(signal, anyMember, onlyWithLeader, message, Threshold.ZERO);
+        }
+    }
+
+    /**
+     * Says what a safe restart of a running member interrupts, or what must follow it.
+     *
+     * @param roles the roles that it applies to; empty for all
+     * @param signal if not null, it applies only while this signal of the member is above the threshold
+     */
+    public record Warning(Set<String> roles, @Nullable String signal, Threshold above, String message) {}
 
     /** Allows restarting a non-leader on which a signal is above 0 or a condition fires, despite the listed conditions. */
     public record Repair(@Nullable String signal, Set<String> conditions, Set<String> despite) {}
@@ -30,21 +60,44 @@ public record RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Re
         return catalogue.parsed(RestartPolicy.class, RestartPolicy::parse);
     }
 
+    /** Throws the profile's usual error if a warning names a role that the profile does not have. */
+    public static void validateRoles(ProfileNode file, Collection<String> roles) {
+        for (ProfileNode item : file.get("restart-advice").get("warn").items()) {
+            for (String role : item.get("roles").texts()) {
+                if (!roles.contains(role)) {
+                    throw item.get("roles").unknown("role", role, roles);
+                }
+            }
+        }
+    }
+
     private static RestartPolicy parse(Catalogue catalogue) {
         Set<String> ignored = new HashSet<>();
         List<Refusal> refusals = new ArrayList<>();
         List<Repair> repairs = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         for (ProfileNode file : catalogue.runbook()) {
             ProfileNode section = file.get("restart-advice");
-            section.allowOnly("ignore", "refuse", "repair");
+            section.allowOnly("ignore", "refuse", "repair", "warn");
             ignored.addAll(conditions(section.get("ignore"), catalogue));
             for (ProfileNode item : section.get("refuse").items()) {
-                item.allowOnly("signal", "of", "only-with-leader", "message");
+                item.allowOnly("signal", "above", "of", "only-with-leader", "message");
                 refusals.add(new Refusal(
                         signal(item.get("signal"), catalogue),
                         item.has("of") && item.get("of").oneOf(Map.of("member", false, "any", true)),
                         item.has("only-with-leader")
                                 && item.get("only-with-leader").flag(),
+                        item.get("message").text(),
+                        threshold(item.get("above"), catalogue)));
+            }
+            for (ProfileNode item : section.get("warn").items()) {
+                item.allowOnly("roles", "signal", "above", "message");
+                warnings.add(new Warning(
+                        item.has("roles")
+                                ? Set.copyOf(item.get("roles").nonEmpty().texts())
+                                : Set.of(),
+                        item.has("signal") || item.has("above") ? signal(item.get("signal"), catalogue) : null,
+                        threshold(item.get("above"), catalogue),
                         item.get("message").text()));
             }
             for (ProfileNode item : section.get("repair").items()) {
@@ -54,7 +107,22 @@ public record RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Re
                 repairs.add(new Repair(signal, repaired, conditions(item.get("despite"), catalogue)));
             }
         }
-        return new RestartPolicy(Set.copyOf(ignored), List.copyOf(refusals), List.copyOf(repairs));
+        return new RestartPolicy(
+                Set.copyOf(ignored), List.copyOf(refusals), List.copyOf(repairs), List.copyOf(warnings));
+    }
+
+    private static Threshold threshold(ProfileNode node, Catalogue catalogue) {
+        if (node.isAbsent()) {
+            return Threshold.ZERO;
+        }
+        String text = node.text();
+        if (Limit.ofKey(text) != null || catalogue.declaredLimits().contains(text)) {
+            return new Threshold(text, 0);
+        }
+        if (Character.isLetter(text.charAt(0))) {
+            throw node.invalid("a number, or a limit of this profile");
+        }
+        return new Threshold(null, node.number());
     }
 
     /** A misspelled signal would silently disable a safety check. */

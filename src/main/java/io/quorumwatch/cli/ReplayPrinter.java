@@ -7,7 +7,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.JsonLines;
-import io.quorumwatch.desk.health.RestartAdvice;
+import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.replay.AdviceChange;
 import io.quorumwatch.replay.HealthChange;
 import java.time.Instant;
@@ -60,7 +60,8 @@ final class ReplayPrinter {
                 "restart of " + change.member() + (advice.safe() ? ": safe (" : ": NOT safe (")
                         + advice.reason().word()
                         + (advice.blocking().isEmpty() ? "" : ": " + String.join(", ", advice.blocking())) + "), "
-                        + advice.remaining() + " of " + advice.voters() + " voters remain");
+                        + advice.remaining() + " of " + advice.voters() + " voters remain"
+                        + (advice.warnings().isEmpty() ? "" : ". " + String.join(" ", advice.warnings())));
     }
 
     private void print(String kind, Instant at, String cluster, Map<String, Object> fields, String text) {

@@ -9,7 +9,7 @@ import io.quorumwatch.desk.health.ClusterLedger;
 import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.ExpectedCluster;
 import io.quorumwatch.desk.health.HealthLedger;
-import io.quorumwatch.desk.health.RestartAdvice;
+import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
 import java.util.HashMap;

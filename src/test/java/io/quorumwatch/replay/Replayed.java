@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.desk.health.RestartAdvice;
+import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;

@@ -11,8 +11,8 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.blindspot.BlindSpots;
 import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.MemberSnapshot;
-import io.quorumwatch.desk.health.RestartAdvice;
 import io.quorumwatch.desk.health.RoundPoint;
+import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,7 +99,6 @@ final class ClusterJson {
         json.put("cluster", cluster.name());
         json.put("member", member);
         json.putAll(advice.fields());
-        json.put("message", advice.message(cluster, member));
         put(json, "generated_at", JsonForm.time(now));
         return json;
     }

@@ -3,7 +3,7 @@ package io.quorumwatch.face.web;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.ClusterSnapshots;
-import io.quorumwatch.desk.health.RestartAdvice;
+import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;

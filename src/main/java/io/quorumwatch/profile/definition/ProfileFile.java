@@ -59,6 +59,7 @@ public final class ProfileFile {
         Diagnoses.validate(catalogue);
         List<Chart> unusedCharts = Chart.of(catalogue);
         RestartPolicy unusedPolicy = RestartPolicy.of(catalogue);
+        catalogue.runbook().forEach(file -> RestartPolicy.validateRoles(file, roles.all()));
         return new Profile(
                 layers.top().name(),
                 terms(layers, roles, pages),

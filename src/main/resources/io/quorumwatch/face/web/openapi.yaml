@@ -931,7 +931,8 @@ components:
         reason:
           enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated,
                  ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member]
-        message: {type: string, description: The reason in plain language.}
+        message: {type: string, description: "The reason in plain language, followed by the warnings."}
+        warnings: {type: array, items: {type: string}, description: "What a safe restart still interrupts, or what must follow it."}
         blocking: {type: array, items: {type: string}, description: Conditions or members that block the restart.}
         failure_tolerance: {type: integer}
         voters: {type: integer}

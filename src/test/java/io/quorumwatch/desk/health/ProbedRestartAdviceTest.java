@@ -12,7 +12,8 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.desk.health.RestartAdvice.Reason;
+import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.util.HashMap;
@@ -32,8 +33,7 @@ class ProbedRestartAdviceTest {
     @Test
     void approvesOnFreshResultsOnly() {
         allList(THREE);
-        assertThat(advice().message(ledger.snapshot(START), "b"))
-                .isEqualTo("2 of 3 voters keep serving; quorum needs 2.");
+        assertThat(advice().message()).isEqualTo("2 of 3 voters keep serving; quorum needs 2.");
         assertThat(advice().safe()).isTrue();
 
         report("c", THREE, true, new Connection(START.minusSeconds(1), null, null, null));

@@ -2,7 +2,7 @@ package io.quorumwatch.desk.health;
 
 import static io.quorumwatch.desk.health.HealthScene.START;
 import static io.quorumwatch.desk.health.HealthScene.second;
-import static io.quorumwatch.desk.health.RestartAdvice.Reason;
+import static io.quorumwatch.health.restart.RestartAdvice.Reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,10 +16,12 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
+import io.quorumwatch.health.restart.RestartAdvice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class RestartAdviceTest {
@@ -29,7 +31,7 @@ class RestartAdviceTest {
     @Test
     void isSafeWhenTheOthersAreAMajority() {
         RestartAdvice advice = advice("server-2");
-        assertThat(advice).isEqualTo(new RestartAdvice(true, Reason.TOLERATED, 3, 2, 2, 1, false, List.of()));
+        assertThat(advice).satisfies(has(true, Reason.TOLERATED, 3, 2, 2, 1, false, List.of()));
     }
 
     @Test
@@ -54,7 +56,7 @@ class RestartAdviceTest {
             found.hear(Committee.look(3, member, START).reading());
         }
         assertThat(RestartAdvice.of(found.snapshot(START), "server-2", START))
-                .isEqualTo(new RestartAdvice(false, Reason.MAJORITY_AT_RISK, 5, 3, 0, 0, false, List.of("server-2")));
+                .satisfies(has(false, Reason.MAJORITY_AT_RISK, 5, 3, 0, 0, false, List.of("server-2")));
     }
 
     @Test
@@ -66,7 +68,7 @@ class RestartAdviceTest {
         }
         learning.hear(Committee.look(4, 4, START).with(Signal.LEARNER, 1).reading());
         assertThat(RestartAdvice.of(learning.snapshot(START), "server-2", START))
-                .isEqualTo(new RestartAdvice(true, Reason.TOLERATED, 3, 2, 2, 1, false, List.of()));
+                .satisfies(has(true, Reason.TOLERATED, 3, 2, 2, 1, false, List.of()));
     }
 
     @Test
@@ -233,7 +235,7 @@ class RestartAdviceTest {
         learning.hear(Reading.of("server-4").at(START).failed(ScrapeFailure.REFUSED));
         learning.hear(isDown("server-4"));
         assertThat(RestartAdvice.of(learning.snapshot(START), "server-2", START))
-                .isEqualTo(new RestartAdvice(true, Reason.TOLERATED, 3, 2, 2, 1, false, List.of()));
+                .satisfies(has(true, Reason.TOLERATED, 3, 2, 2, 1, false, List.of()));
     }
 
     @Test
@@ -242,7 +244,7 @@ class RestartAdviceTest {
         learning.hear(Reading.of("server-4").role("learner").at(START).failed(ScrapeFailure.REFUSED));
         learning.hear(isDown("server-4"));
         assertThat(RestartAdvice.of(learning.snapshot(START), "server-2", START))
-                .isEqualTo(new RestartAdvice(true, Reason.TOLERATED, 3, 2, 2, 1, false, List.of()));
+                .satisfies(has(true, Reason.TOLERATED, 3, 2, 2, 1, false, List.of()));
     }
 
     /** Nobody can know that it is a learner, so it may be the vote that is missing. */
@@ -266,8 +268,7 @@ class RestartAdviceTest {
         dies("server-2");
         ledger.hear(isDown("server-2"));
         ledger.hear(quorumMargin());
-        assertThat(advice("server-2"))
-                .isEqualTo(new RestartAdvice(true, Reason.ALREADY_DOWN, 3, 2, 2, 0, false, List.of()));
+        assertThat(advice("server-2")).satisfies(has(true, Reason.ALREADY_DOWN, 3, 2, 2, 0, false, List.of()));
         refuses("server-3", Reason.CONDITION_TRUE, "member-down", "quorum-margin");
     }
 
@@ -313,8 +314,7 @@ class RestartAdviceTest {
                 .verdict(START, START.minusSeconds(9)));
         ledger.hear(
                 Saying.unknown("not-seen").by(Concern.BOND).about("partition").verdict(START, START));
-        assertThat(advice("server-2"))
-                .isEqualTo(new RestartAdvice(true, Reason.ALREADY_DOWN, 3, 2, 0, 0, false, List.of()));
+        assertThat(advice("server-2")).satisfies(has(true, Reason.ALREADY_DOWN, 3, 2, 0, 0, false, List.of()));
     }
 
     @Test
@@ -347,6 +347,21 @@ class RestartAdviceTest {
                 .about("quorum-lost")
                 .verdict(START, START));
         assertThat(advice("server-2").reason()).isEqualTo(Reason.ALREADY_DOWN);
+    }
+
+    @Test
+    void aDeadMemberMayBeStartedWhileAnotherIsFrozenOrStale() {
+        ledger.hear(Reading.of("server-2").at(second(9)).failed(ScrapeFailure.REFUSED));
+        ledger.hear(Reading.of("server-1").at(START).failed(ScrapeFailure.TIMEOUT));
+        ledger.hear(Reading.of("server-3").at(second(9)).with(Signal.BONDS, 1).reading());
+        assertThat(RestartAdvice.of(ledger.snapshot(second(9)), "server-2", second(9))
+                        .reason())
+                .isEqualTo(Reason.ALREADY_DOWN);
+
+        ledger.hear(Reading.of("server-3").at(second(9)).with(Signal.BONDS, 2).reading());
+        assertThat(RestartAdvice.of(ledger.snapshot(second(9)), "server-2", second(9))
+                        .safe())
+                .isFalse();
     }
 
     @Test
@@ -438,6 +453,22 @@ class RestartAdviceTest {
                 .with(Signal.LEADS, member == 1 ? 1 : 0)
                 .with(Signal.BONDS, bonds)
                 .reading();
+    }
+
+    private static Consumer<RestartAdvice> has(
+            boolean safe,
+            Reason reason,
+            int voters,
+            int majority,
+            int remaining,
+            long tolerance,
+            boolean leads,
+            List<String> blocking) {
+        return advice -> assertThat(advice)
+                .usingRecursiveComparison()
+                .ignoringFields("explanation")
+                .isEqualTo(new RestartAdvice(
+                        safe, reason, voters, majority, remaining, tolerance, leads, blocking, "", List.of()));
     }
 
     private RestartAdvice advice(String member) {

@@ -1,4 +1,4 @@
-package io.quorumwatch.desk.health;
+package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
@@ -11,7 +11,9 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.RestartPolicy;
-import io.quorumwatch.desk.health.RestartAdvice.Reason;
+import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.desk.health.MemberState;
+import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Reachability;
@@ -22,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the checks behind one {@link RestartAdvice}, in order. The first that applies decides. */
 final class RestartCheck {
@@ -55,8 +56,10 @@ final class RestartCheck {
         if (cluster.votes() == 0 && quorum.replicas().isEmpty()) {
             return checkProfile().orElseGet(this::nonVoter);
         }
-        return checkEvidence(notBefore)
-                .or(this::checkDown)
+        return refuse(Reason.NOT_LOOKED_YET, voters(voter -> voter.latest() == null))
+                .or(this::checkAddress)
+                .or(() -> checkDown(notBefore))
+                .or(() -> refuse(Reason.STALE, voters(voter -> isStale(voter, notBefore))))
                 .or(this::checkProfile)
                 .or(this::checkRepair)
                 .or(this::checkCluster)
@@ -64,16 +67,12 @@ final class RestartCheck {
                 .orElseGet(() -> advice(Reason.TOLERATED, List.of()));
     }
 
-    private Optional<RestartAdvice> checkEvidence(Instant notBefore) {
+    private Optional<RestartAdvice> checkAddress() {
         Map<String, String> duplicates = state.membership().duplicates();
         boolean duplicated = duplicates.containsKey(target.name()) || duplicates.containsValue(target.name());
-        return refuse(Reason.NOT_LOOKED_YET, voters(voter -> voter.latest() == null))
-                .or(() -> refuse(Reason.STALE, voters(voter -> isStale(voter, notBefore))))
-                .or(() -> refuse(
-                        Reason.AMBIGUOUS_ADDRESS,
-                        duplicated || target.loadBalanced()
-                                ? List.of(target.name())
-                                : voters(ObservedMember::loadBalanced)));
+        return refuse(
+                Reason.AMBIGUOUS_ADDRESS,
+                duplicated || target.loadBalanced() ? List.of(target.name()) : voters(ObservedMember::loadBalanced));
     }
 
     private boolean isStale(ObservedMember voter, Instant notBefore) {
@@ -88,32 +87,44 @@ final class RestartCheck {
                         || (probe != null && probe.at().isBefore(notBefore)));
     }
 
-    private Optional<RestartAdvice> checkDown() {
-        if (!quorum.targetIsDown()) {
+    private Optional<RestartAdvice> checkDown(Instant notBefore) {
+        if (!quorum.targetIsDown() || isStale(target, notBefore)) {
             return Optional.empty();
         }
         return Optional.of(quorum.mayVote(target) ? advice(Reason.ALREADY_DOWN, List.of()) : nonVoter());
     }
 
     private Optional<RestartAdvice> checkProfile() {
-        return Optional.ofNullable(refusal()).map(refusal -> advice(Reason.PROFILE_CONSTRAINT, matching(refusal)));
-    }
-
-    /** The first of the profile's refusals that applies. */
-    RestartPolicy.@Nullable Refusal refusal() {
         return policy.refusals().stream()
                 .filter(refusal ->
                         !refusal.onlyWithLeader() || !cluster.leaders().isEmpty())
                 .filter(refusal -> !matching(refusal).isEmpty())
                 .findFirst()
-                .orElse(null);
+                .map(refusal -> advice(
+                        Reason.PROFILE_CONSTRAINT,
+                        matching(refusal),
+                        state.plan()
+                                .text()
+                                .render(refusal.message(), matching(refusal).get(0))));
+    }
+
+    private List<String> warnings() {
+        return policy.warnings().stream()
+                .filter(warning -> warning.roles().isEmpty()
+                        || warning.roles().contains(target.config().role()))
+                .filter(warning -> warning.signal() == null
+                        || target.signals().get(warning.signal())
+                                > warning.above().in(state.plan()))
+                .map(warning -> state.plan().text().render(warning.message(), target.name()))
+                .toList();
     }
 
     private List<String> matching(RestartPolicy.Refusal refusal) {
         return names(
                 refusal.anyMember() ? state.members() : List.of(target),
                 member -> member.reachability(now) != Reachability.REFUSED
-                        && member.signals().get(refusal.signal()) > 0);
+                        && member.signals().get(refusal.signal())
+                                > refusal.above().in(state.plan()));
     }
 
     private Optional<RestartAdvice> checkRepair() {
@@ -215,6 +226,16 @@ final class RestartCheck {
     }
 
     private RestartAdvice advice(Reason reason, List<String> blocking) {
+        String template = reason.template()
+                .replace("{remaining}", Integer.toString(quorum.remaining()))
+                .replace("{voters}", Integer.toString(quorum.votes()))
+                .replace("{majority}", Integer.toString(quorum.majority()));
+        String text = state.plan().text().render(template, target.name());
+        return advice(reason, blocking, text.replace("{blocking}", String.join(", ", blocking)));
+    }
+
+    private RestartAdvice advice(Reason reason, List<String> blocking, String explanation) {
+        boolean stopsProcess = reason.isSafe() && target.reachability(now) != Reachability.REFUSED;
         long tolerance = cluster.figure(Condition.QUORUM_MARGIN, Figures.FAILURE_TOLERANCE) instanceof Number evaluated
                 ? evaluated.longValue()
                 : Math.max(0, voters(ObservedMember::up).size() - quorum.majority());
@@ -226,7 +247,9 @@ final class RestartCheck {
                 quorum.remaining(),
                 tolerance,
                 cluster.leaders().contains(target.name()),
-                blocking);
+                blocking,
+                explanation,
+                stopsProcess ? warnings() : List.of());
     }
 
     private List<String> voters(Predicate<ObservedMember> filter) {

@@ -1,8 +1,7 @@
-package io.quorumwatch.desk.health;
+package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.Word;
-import io.quorumwatch.catalogue.ConditionText;
-import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.desk.health.ClusterSnapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,8 @@ import java.util.Map;
  * @param failureTolerance how many more voters can fail now
  * @param leads whether the member is the leader, so that its restart causes an election
  * @param blocking the conditions or members behind the reason, sorted
+ * @param explanation the reason in one or two sentences
+ * @param warnings what a safe restart still interrupts, or what must follow it
  */
 public record RestartAdvice(
         boolean safe,
@@ -25,7 +26,9 @@ public record RestartAdvice(
         int remaining,
         long failureTolerance,
         boolean leads,
-        List<String> blocking) {
+        List<String> blocking,
+        String explanation,
+        List<String> warnings) {
 
     /** Why a restart is safe or unsafe. */
     public enum Reason implements Word {
@@ -61,6 +64,10 @@ public record RestartAdvice(
             this.template = template;
         }
 
+        String template() {
+            return template;
+        }
+
         boolean isSafe() {
             return safe;
         }
@@ -73,6 +80,7 @@ public record RestartAdvice(
 
     public RestartAdvice {
         blocking = List.copyOf(blocking);
+        warnings = List.copyOf(warnings);
     }
 
     /**
@@ -89,21 +97,9 @@ public record RestartAdvice(
         return new RestartCheck(cluster, name, now).advise(notBefore);
     }
 
-    /** Explains this advice, which must be for the given snapshot and member, in one or two sentences. */
-    public String message(ClusterSnapshot cluster, String name) {
-        ConditionText text = cluster.state().plan().text();
-        RestartPolicy.Refusal refusal =
-                reason == Reason.PROFILE_CONSTRAINT ? new RestartCheck(cluster, name, cluster.at()).refusal() : null;
-        if (refusal != null) {
-            return text.render(refusal.message(), blocking.get(0));
-        }
-        return text.render(
-                reason.template
-                        .replace("{blocking}", String.join(", ", blocking))
-                        .replace("{remaining}", Integer.toString(remaining))
-                        .replace("{voters}", Integer.toString(voters))
-                        .replace("{majority}", Integer.toString(majority)),
-                name);
+    /** The explanation followed by the warnings, so that a client that shows only this text misses neither. */
+    public String message() {
+        return (explanation + " " + String.join(" ", warnings)).strip();
     }
 
     /** The advice under its JSON field names. */
@@ -124,6 +120,10 @@ public record RestartAdvice(
                 "remaining",
                 remaining,
                 "leads",
-                leads);
+                leads,
+                "message",
+                message(),
+                "warnings",
+                warnings);
     }
 }

@@ -1,9 +1,11 @@
-package io.quorumwatch.desk.health;
+package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.desk.health.MemberState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Reachability;
@@ -95,9 +97,31 @@ final class RestartQuorum {
         }
         List<ObservedMember> peers =
                 replicas.stream().filter(ObservedMember::up).toList();
-        return peers.isEmpty()
-                ? target.lastSuccess() != null
-                : peers.stream().allMatch(peer -> lacksTarget(peer, peers));
+        if (!peers.isEmpty() && peers.stream().allMatch(peer -> lacksTarget(peer, peers))) {
+            return true;
+        }
+        // In an outage, peers may be frozen or report no links. Then a port that used to be open is the evidence.
+        if (target.lastSuccess() == null || peers.stream().anyMatch(this::hasTarget)) {
+            return false;
+        }
+        ObservedMember leader = cluster.state().soleLeader(cluster.at());
+        if (leader != null && leader.up()) {
+            return lacksTarget(leader, peers);
+        }
+        return !target.equals(cluster.state().lastLeader())
+                || peers.stream().noneMatch(peer -> peer.signals().isTrue(Signal.HEARS_LEADER));
+    }
+
+    /** Whether the peer names the target as connected, or has more links than the other running members can explain. */
+    private boolean hasTarget(ObservedMember peer) {
+        Boolean link = peer.linkTo(target);
+        return link != null
+                ? link
+                : linkCount(peer)
+                        > replicas.stream()
+                                .filter(other -> mayBeLinked(peer, other)
+                                        && other.reachability(cluster.at()) != Reachability.REFUSED)
+                                .count();
     }
 
     private boolean lacksTarget(ObservedMember peer, List<ObservedMember> responding) {
