@@ -239,7 +239,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a member keeps restarting{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes. This text quotes default thresholds; the cluster's may differ. To find out why it keeps exiting, search the log of the member on its host for "panic|fatal|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes. Up to three restarts do not count if they follow a logged shutdown or repair the member. This text quotes default thresholds; the cluster's may differ. To find out why it keeps exiting, search the log of the member on its host for "panic|fatal|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCrossSafetyViolated
         expr: quorumwatch:condition_firing:alerting{condition="cross-safety-violated"}
         labels:

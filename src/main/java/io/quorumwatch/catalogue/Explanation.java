@@ -163,7 +163,8 @@ public final class Explanation {
                         + "writes in the meantime.";
             case CRASH_LOOP ->
                 "A {term:member} has started at least {crash-loop-starts-warning} times in 10 minutes. It "
-                        + "pages at {crash-loop-starts-page} starts in 30 minutes.";
+                        + "pages at {crash-loop-starts-page} starts in 30 minutes. Up to three restarts do not count if they "
+                        + "follow a logged shutdown or repair the {term:member}.";
             case RESOURCES_OUTSIDE_BASELINE ->
                 "CPU usage is above {committee-cpu-share} cores (committee server) or {client-cpu-share} "
                         + "cores (client), or resident memory is outside {committee-memory-least-mb} to "

@@ -5,12 +5,14 @@ import static io.quorumwatch.catalogue.Condition.CRASH_LOOP;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
@@ -23,9 +25,11 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Whether a member starts again and again, as its pages or its log tell; a member without a page is known from its log alone. */
 final class CrashLoopPart {
@@ -73,10 +77,27 @@ final class CrashLoopPart {
             if (!paged.contains(reading.member()) && tellsOfStarts(reading.signals())) {
                 paged.add(reading.member());
             }
+            known.plannedStops().scraped(reading.answeredAt(), reading.restarted(), needsRepair(reading.signals()));
             known.alive(reading.answeredAt(), reading.signals().isFalse(Signal.IN_GROUP));
         } else if (reading.provesProcessGone()) {
             known.refused(reading.answeredAt());
+        } else if (wasAccepted(reading.failure())) {
+            known.accepted(reading.answeredAt());
         }
+    }
+
+    /** A timeout proves nothing: the network may have dropped a refusal. */
+    private static boolean wasAccepted(@Nullable ScrapeFailure failure) {
+        return failure != null && (failure == ScrapeFailure.CLOSED || failure.provesAnAnswer());
+    }
+
+    private boolean needsRepair(Signals signals) {
+        for (RestartPolicy.Repair repair : RestartPolicy.of(plan.catalogue()).repairs()) {
+            if (repair.signal() != null && signals.get(repair.signal()) > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean tellsOfStarts(Signals page) {
@@ -91,6 +112,8 @@ final class CrashLoopPart {
         followed.add(event.member());
         if (startLines.tellsOfStart(event)) {
             ledger(event.member()).told(event.at());
+        } else if (event.kind() == EventKind.SHUTTING_DOWN) {
+            ledger(event.member()).plannedStops().add(event.at());
         }
     }
 
@@ -100,18 +123,25 @@ final class CrashLoopPart {
 
     void assess(Instant now, MemberView member, Findings findings) {
         StartLedger known = ledger(member.name());
-        double inTen = known.countSince(now.minus(WARNING_WINDOW));
-        double inThirty = known.countSince(now.minus(StartLedger.WINDOW));
+        List<Instant> counted = known.counted(now, followed.contains(member.name()));
+        int inThirty = counted.size();
+        long inTen =
+                counted.stream().filter(now.minus(WARNING_WINDOW)::isBefore).count();
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
                 .number("starts_in_10_minutes", inTen)
                 .number("starts_in_30_minutes", inThirty)
+                .with("failed_starts", known.failed(now) == 0 ? null : known.failed(now))
                 .with("role", member.role())
-                .times(known.times(now))
+                .times(counted)
                 .get();
         boolean pages = inThirty >= plan.limit(Limit.STARTS_PAGE);
-        if (pages || inTen >= plan.limit(Limit.STARTS_WARNING)) {
+        if (inThirty > 0 && (pages || inTen >= plan.limit(Limit.STARTS_WARNING))) {
             findings.reportTrue(
-                    CRASH_LOOP, member.name(), known.newest(), pages ? Severity.CRITICAL : Severity.WARNING, evidence);
+                    CRASH_LOOP,
+                    member.name(),
+                    counted.get(inThirty - 1),
+                    pages ? Severity.CRITICAL : Severity.WARNING,
+                    evidence);
         } else if (!paged.contains(member.name()) && !followed.contains(member.name())) {
             findings.reportUnknown(CRASH_LOOP, member.name(), silence(member), evidence);
         } else {

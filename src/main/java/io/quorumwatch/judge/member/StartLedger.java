@@ -4,6 +4,8 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * the log within fifteen are the same: the page may come before the line is read, and the line's own time lies before the page. Further
  * apart they are the same as long as nothing between them shows another start, be it a page, a line or a refused look: the process may
  * write its line long after its first page, as one that waits for its relay does, and we may not have looked for long.
+ *
+ * <p>A start after a {@linkplain PlannedStops planned stop} does not count, unless three other starts preceded it within the window: a
+ * supervisor that keeps terminating a member also stops it in order. A connection that is accepted between two refusals is a start that
+ * failed before it could be scraped.
  */
 final class StartLedger {
 
@@ -27,6 +33,19 @@ final class StartLedger {
 
     /** More are not needed to call it a loop; it only bounds the memory. */
     private static final int MOST = 256;
+
+    private static final int PLANNED_ALLOWANCE = 3;
+
+    /** How long a start that was only scraped waits for the log, which may still report an orderly shutdown. */
+    private static final Duration LOG_DELAY = Duration.ofSeconds(3);
+
+    private final PlannedStops plannedStops = new PlannedStops();
+
+    /** The latest start that has left the window. */
+    private Instant lastExpired = Instant.MIN;
+
+    /** When a connection was first accepted after a refusal; null once a scrape has succeeded. */
+    private @Nullable Instant acceptedAt;
 
     private final Deque<Start> starts = new ArrayDeque<>();
 
@@ -48,6 +67,8 @@ final class StartLedger {
     private static final class Start {
         private @Nullable Instant seenAt;
         private @Nullable Instant toldAt;
+        private boolean withinAllowance;
+        private boolean failed;
 
         private Start(@Nullable Instant seenAt, @Nullable Instant toldAt) {
             this.seenAt = seenAt;
@@ -76,18 +97,42 @@ final class StartLedger {
     /** Those that an agent before this one had counted. What starts now is not the first process that is known. */
     void resume(List<Instant> times) {
         for (Instant time : times) {
-            add(new Start(time, time));
+            Start counted = new Start(time, time);
+            add(counted);
+            counted.withinAllowance = false;
             knownSince = time;
         }
     }
 
-    /** When each of them was, the oldest first. */
-    List<Instant> times(Instant now) {
+    PlannedStops plannedStops() {
+        return plannedStops;
+    }
+
+    /** The starts within the window that count towards a crash loop, oldest first. */
+    List<Instant> counted(Instant now, boolean logFollowed) {
+        if (starts.isEmpty()) {
+            return List.of();
+        }
+        List<Instant> counted = new ArrayList<>();
+        Instant previous = lastExpired;
+        for (Start start :
+                starts.stream().sorted(Comparator.comparing(Start::at)).toList()) {
+            Instant at = start.at();
+            boolean awaitsLog = logFollowed && start.toldAt == null && now.isBefore(at.plus(LOG_DELAY));
+            boolean exempt = start.withinAllowance && (awaitsLog || plannedStops.anyBetween(previous, at));
+            if (at.isAfter(now.minus(WINDOW)) && (start.failed || !exempt)) {
+                counted.add(at);
+            }
+            previous = at;
+        }
+        return counted;
+    }
+
+    /** How many starts within the window ended before a scrape succeeded. */
+    long failed(Instant now) {
         return starts.stream()
-                .map(Start::at)
-                .filter(at -> at.isAfter(now.minus(WINDOW)))
-                .sorted()
-                .toList();
+                .filter(start -> start.failed && start.at().isAfter(now.minus(WINDOW)))
+                .count();
     }
 
     /**
@@ -99,10 +144,23 @@ final class StartLedger {
         knownSince = knownSince == null ? at : knownSince;
         bootingUntil = boots ? at : null;
         lastWasRefused = false;
+        acceptedAt = null;
+    }
+
+    /** A connection was accepted, but the scrape failed. */
+    void accepted(Instant at) {
+        acceptedAt = lastWasRefused ? at : acceptedAt;
+        lastWasRefused = false;
     }
 
     /** Nobody listens on the member's port: its process has ended, or does not serve its page yet. */
     void refused(Instant at) {
+        Instant accepted = acceptedAt;
+        acceptedAt = null;
+        if (accepted != null) {
+            knownSince = knownSince == null ? accepted : knownSince;
+            observed(accepted, true);
+        }
         Refusals row = lastWasRefused ? refusals.pollLast() : null;
         lastWasRefused = true;
         refusals.addLast(new Refusals(row == null ? at : row.first(), at));
@@ -114,12 +172,17 @@ final class StartLedger {
 
     /** A page is of a new process. */
     void seen(Instant at) {
-        Start told = same(at, start -> start.seenAt == null);
-        if (told == null) {
-            add(new Start(at, null));
-        } else {
-            told.seenAt = at;
+        observed(at, false);
+    }
+
+    private void observed(Instant at, boolean failed) {
+        Start start = same(at, each -> each.seenAt == null);
+        if (start == null) {
+            start = new Start(at, null);
+            add(start);
         }
+        start.seenAt = at;
+        start.failed = failed;
     }
 
     /** A line of the log says that the process has begun. */
@@ -189,30 +252,26 @@ final class StartLedger {
     private void add(Start start) {
         starts.addLast(start);
         Instant oldest = newest().minus(WINDOW);
+        for (Start each : starts) {
+            lastExpired = each.at().isAfter(oldest) ? lastExpired : Instants.later(lastExpired, each.at());
+        }
         starts.removeIf(each -> !each.at().isAfter(oldest));
         if (starts.size() > MOST) {
             starts.removeFirst();
         }
-    }
-
-    int countSince(Instant after) {
-        int count = 0;
-        for (Start start : starts) {
-            count += start.at().isAfter(after) ? 1 : 0;
-        }
-        return count;
+        start.withinAllowance = starts.size() <= PLANNED_ALLOWANCE;
     }
 
     /** When the newest start was; {@link Instant#MIN} when none is known. */
-    Instant newest() {
+    private Instant newest() {
         return starts.stream().map(Start::at).max(Instant::compareTo).orElse(Instant.MIN);
     }
 
-    /** When the next start leaves either window; {@link Instant#MAX} for never. */
+    /** When the next start leaves either window or stops waiting for the log; {@link Instant#MAX} for never. */
     Instant nextLeaving(Instant now, Duration shorter) {
         Instant next = Instant.MAX;
         for (Start start : starts) {
-            for (Duration window : List.of(shorter, WINDOW)) {
+            for (Duration window : List.of(LOG_DELAY, shorter, WINDOW)) {
                 Instant leaving = start.at().plus(window);
                 next = Instants.earlierAfter(now, next, leaving);
             }

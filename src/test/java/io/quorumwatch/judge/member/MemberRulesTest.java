@@ -13,6 +13,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.judge.Scene;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -234,7 +235,7 @@ class MemberRulesTest {
         scene.run(10);
         scene.expect(CRASH_LOOP, "server-2", VerdictState.OK);
         scene.actor(2).restarts();
-        scene.run(1);
+        scene.run(4);
         scene.expectFiring(CRASH_LOOP, "server-2", Severity.WARNING);
     }
 
@@ -246,7 +247,7 @@ class MemberRulesTest {
         scene.logs(2, EventKind.NODE_UP, Map.of());
         scene.run(20);
         scene.actor(2).restarts();
-        scene.run(1);
+        scene.run(4);
         scene.expectFiring(CRASH_LOOP, "server-2", Severity.WARNING);
     }
 
@@ -296,6 +297,38 @@ class MemberRulesTest {
         scene.actor(2).fails(ScrapeFailure.TIMEOUT);
         scene.run(10);
         scene.expectUnknown(CRASH_LOOP, "server-2", "member-unseen");
+    }
+
+    @Test
+    void connectionsAcceptedBetweenRefusalsAreFailedStarts() {
+        scene.run(30);
+        for (ScrapeFailure between : List.of(ScrapeFailure.TIMEOUT, ScrapeFailure.CLOSED)) {
+            scene.expect(CRASH_LOOP, "server-2", VerdictState.OK);
+            for (int start = 0; start < 3; start++) {
+                scene.actor(2).fails(ScrapeFailure.REFUSED);
+                scene.run(5);
+                scene.actor(2).fails(between);
+                scene.run(1);
+            }
+            scene.actor(2).fails(ScrapeFailure.REFUSED);
+            scene.run(5);
+        }
+        scene.expectFiring(CRASH_LOOP, "server-2", Severity.PAGE);
+        assertThat(scene.verdict(CRASH_LOOP, "server-2").number("failed_starts"))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void orderlyRestartsCountFromTheFourth() {
+        scene.run(30);
+        for (int restart = 1; restart <= 6; restart++) {
+            scene.logs(2, EventKind.SHUTTING_DOWN, Map.of());
+            scene.run(1);
+            scene.actor(2).restarts();
+            scene.run(30);
+            assertThat(scene.verdict(CRASH_LOOP, "server-2").firing()).isEqualTo(restart >= 5);
+        }
+        scene.expectFiring(CRASH_LOOP, "server-2", Severity.PAGE);
     }
 
     @Test

@@ -17,7 +17,7 @@ class StartLedgerTest {
     }
 
     private double count() {
-        return starts.countSince(Instant.MIN);
+        return starts.counted(Instant.EPOCH, false).size();
     }
 
     @BeforeEach
@@ -31,13 +31,13 @@ class StartLedgerTest {
         told.told(at(0));
         told.alive(at(4), false);
         told.told(at(9));
-        assertThat(told.countSince(Instant.MIN)).isZero();
+        assertThat(told.counted(Instant.EPOCH, false).size()).isZero();
         StartLedger shown = new StartLedger();
         shown.alive(at(1), false);
         shown.told(at(0));
-        assertThat(shown.countSince(Instant.MIN)).isZero();
+        assertThat(shown.counted(Instant.EPOCH, false).size()).isZero();
         shown.told(at(60));
-        assertThat(shown.countSince(Instant.MIN)).isEqualTo(1);
+        assertThat(shown.counted(Instant.EPOCH, false).size()).isEqualTo(1);
     }
 
     @Test
@@ -92,7 +92,7 @@ class StartLedgerTest {
         }
         starts.told(at(40));
         assertThat(count()).isEqualTo(1);
-        assertThat(starts.newest()).isEqualTo(at(0));
+        assertThat(starts.counted(Instant.EPOCH, false)).endsWith(at(0));
     }
 
     @Test
@@ -162,7 +162,8 @@ class StartLedgerTest {
             starts.told(at(200 * round - 3600));
             starts.seen(at(200 * round));
         }
-        assertThat(starts.countSince(at(-60))).isEqualTo(3);
+        assertThat(starts.counted(at(-60).plus(StartLedger.WINDOW), false).size())
+                .isEqualTo(3);
     }
 
     @Test
@@ -174,9 +175,9 @@ class StartLedgerTest {
         first.told(at(40));
         first.told(at(40).plusMillis(1));
         first.told(at(42));
-        assertThat(first.countSince(Instant.MIN)).isZero();
+        assertThat(first.counted(Instant.EPOCH, false).size()).isZero();
         first.told(at(80));
-        assertThat(first.countSince(Instant.MIN)).isEqualTo(1);
+        assertThat(first.counted(Instant.EPOCH, false).size()).isEqualTo(1);
     }
 
     @Test
@@ -185,16 +186,16 @@ class StartLedgerTest {
         refused.alive(at(0), true);
         refused.refused(at(39));
         refused.told(at(40));
-        assertThat(refused.countSince(Instant.MIN)).isEqualTo(1);
+        assertThat(refused.counted(Instant.EPOCH, false).size()).isEqualTo(1);
         StartLedger joined = new StartLedger();
         joined.alive(at(0), false);
         joined.alive(at(79), false);
         joined.told(at(80));
-        assertThat(joined.countSince(Instant.MIN)).isEqualTo(1);
+        assertThat(joined.counted(Instant.EPOCH, false).size()).isEqualTo(1);
         StartLedger unseen = new StartLedger();
         unseen.alive(at(0), true);
         unseen.told(at(40));
-        assertThat(unseen.countSince(Instant.MIN)).isEqualTo(1);
+        assertThat(unseen.counted(Instant.EPOCH, false).size()).isEqualTo(1);
     }
 
     @Test
@@ -204,9 +205,9 @@ class StartLedgerTest {
             first.alive(at(second), true);
         }
         first.told(at(40));
-        assertThat(first.countSince(Instant.MIN)).isZero();
+        assertThat(first.counted(Instant.EPOCH, false).size()).isZero();
         first.told(at(80));
-        assertThat(first.countSince(Instant.MIN)).isEqualTo(1);
+        assertThat(first.counted(Instant.EPOCH, false).size()).isEqualTo(1);
     }
 
     /** The log is read behind the looks, and a process that has not joined yet writes its first line late. */
@@ -218,7 +219,7 @@ class StartLedgerTest {
         }
         first.refused(at(39));
         first.told(at(38));
-        assertThat(first.countSince(Instant.MIN)).isZero();
+        assertThat(first.counted(Instant.EPOCH, false).size()).isZero();
     }
 
     @Test
@@ -228,6 +229,6 @@ class StartLedgerTest {
         refused.refused(at(20));
         refused.alive(at(25), true);
         refused.told(at(35));
-        assertThat(refused.countSince(Instant.MIN)).isEqualTo(1);
+        assertThat(refused.counted(Instant.EPOCH, false).size()).isEqualTo(1);
     }
 }
