@@ -5,10 +5,10 @@ etcd: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-mi
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   history-lost, member-lagging, catch-up-stuck, commit-frozen, proposals-failing,
   fsync-slow, backend-commit-slow, peer-round-trip-slow, database-quota-low, database-full,
-  corruption-alarm, revision-diverged, apply-stalled, no-serving-member, member-down,
-  connections-failing, certificate-expiring, member-booting, member-hung, crash-loop,
-  watcher-blind, cluster-not-ready, grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow,
-  database-growing, database-fragmented, file-descriptors-low]
+  corruption-alarm, revision-diverged, apply-stalled, no-serving-member, member-not-serving,
+  member-down, connections-failing, certificate-expiring, member-booting, member-hung,
+  crash-loop, watcher-blind, cluster-not-ready, grpc-requests-failing, grpc-error-rate-high,
+  grpc-requests-slow, database-growing, database-fragmented, file-descriptors-low]
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, message-invalid, cross-safety-violated, message-undeclared, message-unverified,
   messages-unread, finality-violated, chain-stalled, watcher-blind, cluster-not-ready,
@@ -16,27 +16,29 @@ interop: [member-down, connections-failing, certificate-expiring, member-booting
   rpc-rate-limited, checkpoint-failing]
 mosaik: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
-  member-lagging, catch-up-stuck, commit-frozen, catalog-shift, discovery-slow, attestation-refused,
-  member-down, connections-failing, certificate-expiring, member-booting, member-hung,
-  crash-loop, universe-incident, watcher-blind, cluster-not-ready, rival-leader]
+  member-lagging, catch-up-stuck, commit-frozen, member-not-serving, catalog-shift,
+  discovery-slow, attestation-refused, member-down, connections-failing, certificate-expiring,
+  member-booting, member-hung, crash-loop, universe-incident, watcher-blind, cluster-not-ready,
+  rival-leader]
 netsy: [leader-absent, leader-multiple, leader-churn, election-fruitless, elector-absent,
   elector-multiple, bond-missing, partition, bond-flapping, quorum-lost, quorum-margin,
   history-rewritten, history-diverging, member-lagging, catch-up-stuck, proposals-failing,
-  quorum-writes-lost, object-storage-behind, server-registry-incomplete, member-down,
-  connections-failing, certificate-expiring, member-booting, member-degraded, lead-change-stuck,
-  crash-loop, watcher-blind, cluster-not-ready, quorum-rollbacks, replicas-ineligible,
-  replica-receipts-stale, replica-data-gap, object-storage-failing, object-storage-lag,
-  chunk-buffer-pressure, storage-retry-pressure, peer-retry-pressure, primary-elections-failing,
-  registration-slow, registration-retrying, node-deregistered, local-db-rebuilt, compaction-failing,
-  compaction-slow, compaction-blocked, snapshot-failing, snapshot-stale, proxy-requests-failing,
-  client-requests-slow]
+  member-not-serving, quorum-writes-lost, object-storage-behind, server-registry-incomplete,
+  member-down, connections-failing, certificate-expiring, member-booting, member-degraded,
+  lead-change-stuck, crash-loop, watcher-blind, cluster-not-ready, quorum-rollbacks,
+  replicas-ineligible, replica-receipts-stale, replica-data-gap, object-storage-failing,
+  object-storage-lag, chunk-buffer-pressure, storage-retry-pressure, peer-retry-pressure,
+  primary-elections-failing, registration-slow, registration-retrying, node-deregistered,
+  local-db-rebuilt, compaction-failing, compaction-slow, compaction-blocked, snapshot-failing,
+  snapshot-stale, proxy-requests-failing, client-requests-slow]
 zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
-  member-lagging, catch-up-stuck, commit-frozen, round-stall, round-slow, participants-zero,
-  clients-missing, server-registry-incomplete, catalog-shift, discovery-slow, attestation-expiring,
-  attestation-refused, member-down, connections-failing, certificate-expiring, member-booting,
-  member-hung, crash-loop, resources-outside-baseline, traffic-outside-baseline, universe-incident,
-  escalation, watcher-blind, cluster-not-ready, rival-leader]
+  member-lagging, catch-up-stuck, commit-frozen, member-not-serving, round-stall,
+  round-slow, participants-zero, clients-missing, server-registry-incomplete, catalog-shift,
+  discovery-slow, attestation-expiring, attestation-refused, member-down, connections-failing,
+  certificate-expiring, member-booting, member-hung, crash-loop, resources-outside-baseline,
+  traffic-outside-baseline, universe-incident, escalation, watcher-blind, cluster-not-ready,
+  rival-leader]
 zksync: [member-down, connections-failing, certificate-expiring, member-booting, component-affected,
   member-unready, data-diverged, sync-behind, watcher-blind, cluster-not-ready, chain-unavailable,
   component-stalled, node-rolled-back]

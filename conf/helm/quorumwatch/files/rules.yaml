@@ -471,6 +471,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: members beyond the limit are not monitored{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: More members are configured or discovered than agent.max-members allows. /health/agent/members names the affected clusters. Raise the limit and reload, or move clusters to another agent. Read /health/agent/members to see which clusters are affected. See /health/agent for details.
+      - alert: QuorumwatchMemberNotServing
+        expr: quorumwatch:condition_firing:alerting{condition="member-not-serving"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: a member does not serve its clients{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: A voter is cut off, stalled, lagging, silent or failing its health check. Unless it restarts, the condition stays active until it has served for 30 seconds. Read the log of the member, then check its disk and its network path to the leader. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMemberUnready
         expr: quorumwatch:condition_firing:alerting{condition="member-unready"}
         labels:

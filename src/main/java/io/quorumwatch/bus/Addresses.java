@@ -18,6 +18,7 @@ package io.quorumwatch.bus;
 public final class Addresses {
 
     private static final String READING = "quorumwatch.reading.";
+    private static final String MEMBERS = "quorumwatch.members.";
     private static final String EVENT = "quorumwatch.event.";
     private static final String VERDICT = "quorumwatch.verdict.";
 
@@ -91,6 +92,18 @@ public final class Addresses {
      */
     public static String reading(String cluster) {
         return READING + cluster;
+    }
+
+    /**
+     * Whether each member of the cluster serves. The body is a {@code JsonObject}, so subscribers need no codec: {@code watched},
+     * {@code at}, and {@code members} by name, each with {@code state}, {@code reason} and {@code since}.
+     *
+     * <p><b>Sent by</b> the cluster state tracker, the only sender. <b>When</b>: with each scrape that changes a member's state.
+     * <b>Order</b>: each message replaces the one before. <b>Repetition</b>: with the first scrape after 5 s without a change.
+     * <b>Silence</b> for more than 15 s and three poll intervals means that every member's state is unknown.
+     */
+    public static String members(String cluster) {
+        return MEMBERS + cluster;
     }
 
     /**

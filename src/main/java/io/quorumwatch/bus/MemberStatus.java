@@ -47,6 +47,11 @@ public record MemberStatus(
         return connection != null && connection.failure() != null;
     }
 
+    /** Whether an alarm is known to be armed. */
+    public boolean alarmed() {
+        return alarms != null && !alarms.isEmpty();
+    }
+
     /** When the member's TLS certificate expires; null without TLS and before the first handshake. */
     public @Nullable Instant certificateExpiry() {
         return connection == null ? null : connection.certificateExpiry();

@@ -110,6 +110,8 @@ public enum Condition implements ConditionSpec {
             seconds(20),
             "the cluster has a leader, but no member serves clients",
             "Client requests fail"),
+    MEMBER_NOT_SERVING(
+            Concern.RAFT, seconds(6), null, "a {term:member} does not serve its clients", "Client requests fail"),
     QUORUM_WRITES_LOST(Concern.RAFT, seconds(60), null, "too few {term:followers} acknowledge writes", "Write path"),
     OBJECT_STORAGE_BEHIND(
             Concern.RAFT, AT_ONCE, minutes(3), "committed writes are not reaching object storage", "Object storage"),
@@ -356,6 +358,7 @@ public enum Condition implements ConditionSpec {
                     REVISION_DIVERGED,
                     APPLY_STALLED,
                     NO_SERVING_MEMBER,
+                    MEMBER_NOT_SERVING,
                     PROPOSALS_FAILING,
                     FSYNC_SLOW,
                     BACKEND_COMMIT_SLOW,

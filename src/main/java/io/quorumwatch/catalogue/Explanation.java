@@ -100,6 +100,9 @@ public final class Explanation {
                 "A member's applied index is below its commit index and does not advance. Requests to it time out.";
             case NO_SERVING_MEMBER ->
                 "Every running voter is stalled, fails its health check or does not accept new connections.";
+            case MEMBER_NOT_SERVING ->
+                "A voter is cut off, stalled, lagging, silent or failing its health check. Unless it restarts, the "
+                        + "condition stays active until it has served for 30 seconds.";
             case CONNECTIONS_FAILING -> "A member responds on the agent's existing connection, but not on a new one.";
             case CERTIFICATE_EXPIRING ->
                 "A member's TLS certificate expires in less than {certificate-warning-hours} hours. It pages "

@@ -56,6 +56,19 @@ final class ClusterText {
         }
         out.println("  " + colour.of(status(cluster)) + "  "
                 + cluster.path("name").asText() + "  " + String.join(", ", facts));
+        cluster.path("serving").properties().forEach(member -> {
+            String state = member.getValue().path("state").asText();
+            if (!state.equals("serving")) {
+                out.println("    " + member.getKey()
+                        + (state.equals("unknown")
+                                ? " may not be serving"
+                                : " is not serving: "
+                                        + member.getValue()
+                                                .path("reason")
+                                                .asText()
+                                                .replace('-', ' ')));
+            }
+        });
     }
 
     private static String margin(JsonNode cluster) {

@@ -33,6 +33,7 @@ final class SecondOpinion {
     private static final Set<String> FROM_FAILED_SCRAPES = Stream.of(
                     Condition.MEMBER_DOWN,
                     Condition.MEMBER_HUNG,
+                    Condition.MEMBER_NOT_SERVING,
                     Condition.WATCHER_BLIND,
                     Condition.CLUSTER_NOT_READY,
                     Condition.CONNECTIONS_FAILING,

@@ -28,6 +28,12 @@ final class MemberPanels {
                     .wide(),
             panel(Concern.MEMBER, "Member availability", UP_OR_DOWN)
                     .perMember("quorumwatch_member_up")
+                    .wide(),
+            panel(
+                            Concern.MEMBER,
+                            "Members serving clients",
+                            Look.states(new State("not serving", "red"), new State("serving", "green")))
+                    .perMember("quorumwatch_member_serving")
                     .wide());
 
     static final List<Panel> DETAILS = List.of(

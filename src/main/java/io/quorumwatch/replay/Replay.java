@@ -11,6 +11,7 @@ import io.quorumwatch.desk.journal.ClusterMemory;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.OwnInstance;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.state.ClusterState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +40,7 @@ public final class Replay {
 
     private final boolean readsLogs;
     private Consumer<? super MemberReading> readings = reading -> {};
+    private Consumer<? super ClusterState> states = state -> {};
     private Consumer<? super String> remarks = remark -> {};
     private @Nullable Consumer<? super HealthChange> health;
     private @Nullable Consumer<? super AdviceChange> advice;
@@ -116,6 +118,11 @@ public final class Replay {
     /** Also reports each change of the restart advice for a member. */
     public void showAdvice(Consumer<? super AdviceChange> consumer) {
         advice = consumer;
+    }
+
+    /** Also reports the cluster's state after each reading. */
+    public void showStates(Consumer<? super ClusterState> consumer) {
+        states = consumer;
     }
 
     /** Also shows what each look says. */
@@ -247,6 +254,7 @@ public final class Replay {
                 isKnown = true;
                 readings.accept(reading);
                 agent.publish(cluster, cluster.judge(reading));
+                states.accept(cluster.state());
             }
         }
         return isKnown;

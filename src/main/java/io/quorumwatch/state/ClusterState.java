@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster as its readings have shown it. Immutable: {@link #with} returns the next state. */
@@ -26,6 +27,10 @@ public final class ClusterState {
     private final List<ObservedMember> claimants;
     private final LeaderHistory history;
     private final CommitProof proof;
+    private final Instant lastElection;
+
+    /** In the order of {@link #members}. */
+    private final List<ServingHistory> service;
 
     /** A leader advanced an index that only a majority can advance. Valid until its next scrape is overdue. */
     private record CommitProof(String leader, Instant until) {
@@ -36,6 +41,7 @@ public final class ClusterState {
     private ClusterState(
             WatchPlan plan,
             List<ObservedMember> members,
+            List<ServingHistory> service,
             UnwatchedPeers unwatched,
             LeaderHistory history,
             CommitProof proof) {
@@ -51,6 +57,8 @@ public final class ClusterState {
         this.claimants = claimants(members, membership);
         this.history = history.retain(positions.keySet());
         this.proof = proof;
+        this.lastElection = Instant.MIN;
+        this.service = service;
     }
 
     private ClusterState(ClusterState before, int position, MemberReading received) {
@@ -83,6 +91,14 @@ public final class ClusterState {
                 ? new CommitProof(
                         member.name(), at.plusMillis(plan.terms().pollEvery().toMillis() * 3 / 2))
                 : before.proof;
+        boolean leaderLost = previous.up() && !member.up() && claimants.contains(member);
+        boolean electing =
+                leaderLost || history.replaced() || claimants.stream().noneMatch(ObservedMember::up);
+        lastElection = electing ? at : before.lastElection;
+        // Last, because it reads the rest of this state.
+        List<ServingHistory> served = new ArrayList<>(before.service);
+        served.set(position, served.get(position).with(this, member, at));
+        service = served;
     }
 
     /** The state before the first reading. */
@@ -94,6 +110,7 @@ public final class ClusterState {
         return new ClusterState(
                 plan,
                 plan.members().stream().map(ObservedMember::new).toList(),
+                Collections.nCopies(plan.members().size(), ServingHistory.NONE),
                 UnwatchedPeers.NONE,
                 history,
                 CommitProof.NONE);
@@ -111,11 +128,14 @@ public final class ClusterState {
             return this;
         }
         List<ObservedMember> retained = new ArrayList<>();
+        List<ServingHistory> served = new ArrayList<>();
         for (MemberConfig config : changed.members()) {
             ObservedMember known = member(config.name());
-            retained.add(known != null && known.config().equals(config) ? known : new ObservedMember(config));
+            ObservedMember next = known != null && known.config().equals(config) ? known : new ObservedMember(config);
+            retained.add(next);
+            served.add(next.equals(known) ? service(config.name()) : ServingHistory.NONE);
         }
-        return new ClusterState(changed, List.copyOf(retained), unwatched, history, proof);
+        return new ClusterState(changed, List.copyOf(retained), served, unwatched, history, proof);
     }
 
     /** Drops everything that has a timestamp. */
@@ -159,6 +179,48 @@ public final class ClusterState {
                                 && !membership.duplicates().containsKey(member.name()))
                         .findFirst()
                         .orElse(null);
+    }
+
+    /** Whether clients can use the member. Unknown for a name that is not configured, and once its scrapes have stopped. */
+    public Serving serving(String name, Instant now) {
+        ObservedMember member = member(name);
+        MemberReading latest = member == null ? null : member.latest();
+        if (latest == null) {
+            return Serving.UNKNOWN;
+        }
+        Serving known = service(name).serving();
+        Instant expiry = known.serves() && member != null
+                ? member.staleAt()
+                : latest.answeredAt().plus(plan.cluster().readingsLast());
+        return now.isBefore(expiry) ? known : new Serving(Serving.Reason.UNKNOWN, expiry);
+    }
+
+    /** {@link Serving#toJson()} of every member, by name. */
+    public Map<String, Object> servingJson(Instant now) {
+        Map<String, Object> json = new TreeMap<>();
+        members.forEach(
+                member -> json.put(member.name(), serving(member.name(), now).toJson()));
+        return json;
+    }
+
+    /** The member's recent dropouts. */
+    public Stability stability(String name) {
+        return service(name).stability();
+    }
+
+    private ServingHistory service(String name) {
+        Integer position = positions.get(name);
+        return position == null ? ServingHistory.NONE : service.get(position);
+    }
+
+    /** The members whose last successful scrape showed them leading. */
+    List<ObservedMember> claimants() {
+        return claimants;
+    }
+
+    /** When the cluster was last seen losing its leader, without one, or with a new one. */
+    Instant lastElection() {
+        return lastElection;
     }
 
     public Membership membership() {

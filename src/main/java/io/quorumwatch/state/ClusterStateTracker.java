@@ -63,6 +63,7 @@ public final class ClusterStateTracker extends VerticleBase {
     private final class Tracked {
 
         private final Consumer<ClusterState> publisher = ClusterStates.publisher(vertx.eventBus());
+        private final ServingPublisher serving = new ServingPublisher(vertx.eventBus());
         private final MessageConsumer<MemberReading> readings;
         private ClusterState state;
 
@@ -79,8 +80,10 @@ public final class ClusterStateTracker extends VerticleBase {
             if (state.member(reading.member()) != null
                     && at.isAfter(lastJump)
                     && at.isBefore(now.plus(PauseDetector.JUMP))) {
-                state = state.with(reading);
+                ClusterState before = state;
+                state = before.with(reading);
                 publisher.accept(state);
+                serving.accept(before, state);
             }
         }
     }

@@ -20,4 +20,5 @@ conditions:
   catch-up-stuck: on
   commit-frozen: on
   member-hung: on
+  member-not-serving: {clear-after: 5s}
   crash-loop: on

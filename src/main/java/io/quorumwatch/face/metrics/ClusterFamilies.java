@@ -38,6 +38,7 @@ final class ClusterFamilies {
         FAMILIES.put(MetricNames.CONDITION_PLANNED, ClusterFamilies::conditionPlanned);
         FAMILIES.put(MetricNames.CONDITION_SUBJECT, SubjectsFamily::collect);
         FAMILIES.put(MetricNames.MEMBER_UP, ClusterFamilies::memberUp);
+        FAMILIES.put(MetricNames.MEMBER_SERVING, ClusterFamilies::memberServing);
         FAMILIES.put(MetricNames.MEMBER_ROLE, ClusterFamilies::memberRole);
         FAMILIES.put(MetricNames.LEADERS, LeadersFamily::collect);
         FAMILIES.put(MetricNames.LEADER_CHANGES, ClusterFamilies::leaderChanges);
@@ -136,6 +137,12 @@ final class ClusterFamilies {
     private static void memberUp(FamilySamples samples, ClusterMeters cluster, Instant now) {
         for (MemberReading reading : cluster.readings(now)) {
             samples.add(reading.seen() ? 1 : 0, cluster.name(), reading.member());
+        }
+    }
+
+    private static void memberServing(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        for (String member : cluster.members()) {
+            samples.add(cluster.serving(member, now).serves() ? 1 : 0, cluster.name(), member);
         }
     }
 

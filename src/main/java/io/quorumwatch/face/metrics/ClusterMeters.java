@@ -9,6 +9,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.health.MemberState;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -151,6 +152,10 @@ final class ClusterMeters {
             }
         }
         return present;
+    }
+
+    Serving serving(String member, Instant now) {
+        return state == null ? Serving.UNKNOWN : state.serving(member, now);
     }
 
     Map<String, ConditionLedger> conditions() {

@@ -49,6 +49,12 @@ public enum MetricNames {
             "subject"),
     MEMBER_UP(
             Type.GAUGE, "member_up", "1 if the last scrape of the member succeeded, otherwise 0.", "watched", "member"),
+    MEMBER_SERVING(
+            Type.GAUGE,
+            "member_serving",
+            "1 if clients can use the member, 0 if they cannot or that is unknown.",
+            "watched",
+            "member"),
     MEMBER_ROLE(
             Type.GAUGE,
             "member_role",

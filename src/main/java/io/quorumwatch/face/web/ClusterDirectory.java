@@ -9,6 +9,7 @@ import io.quorumwatch.desk.blindspot.BlindSpot;
 import io.quorumwatch.desk.health.Aggregate;
 import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.fleet.FleetView;
+import io.quorumwatch.state.Serving;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -45,6 +46,25 @@ final class ClusterDirectory {
             return local.state().plan();
         }
         return fleet == null ? null : fleet.plans().get().get(name);
+    }
+
+    /** A member's {@link Serving#toJson()} from the agent whose health is shown; null if there is no such member. */
+    @Nullable
+    Map<String, Object> serving(String name, String member, Instant now) {
+        JsonObject replicated = replicatedSummary(name);
+        JsonObject members = replicated == null ? null : replicated.getJsonObject(ClusterSummary.SERVING);
+        if (members != null && members.containsKey(member)) {
+            return members.getJsonObject(member).getMap();
+        }
+        ClusterSnapshot local = sources.clusters().cluster(name);
+        if (local != null) {
+            return local.state().member(member) == null
+                    ? null
+                    : local.state().serving(member, now).toJson();
+        }
+        // The agent is starting, the cluster is unwatched, or its agent is of a release without serving states.
+        boolean mayExist = !sources.clusters().declared() || (members == null && contains(name));
+        return mayExist ? Serving.UNKNOWN.toJson() : null;
     }
 
     /** The body of {@code /api/v1/clusters}. */
@@ -116,16 +136,24 @@ final class ClusterDirectory {
 
     /** The summary from the agent whose health is shown; null if it has expired or has not arrived. */
     private @Nullable JsonObject summary(String name, Function<ClusterSnapshot, JsonObject> summarize) {
-        if (fleet != null) {
-            List<FleetView.Watcher> watchers = fleet.watchers(name);
-            if (!watchers.isEmpty()
-                    && !watchers.get(0).agent().equals(fleet.transport().self())) {
-                JsonObject replicated = watchers.get(0).summary();
-                return replicated.isEmpty() ? null : replicated;
-            }
+        JsonObject replicated = replicatedSummary(name);
+        if (replicated != null) {
+            return replicated.isEmpty() ? null : replicated;
         }
         ClusterSnapshot local = sources.clusters().cluster(name);
         return local == null ? null : summarize.apply(local);
+    }
+
+    /** Null unless another agent's health is shown for the cluster. */
+    private @Nullable JsonObject replicatedSummary(String name) {
+        if (fleet == null) {
+            return null;
+        }
+        List<FleetView.Watcher> watchers = fleet.watchers(name);
+        return watchers.isEmpty()
+                        || watchers.get(0).agent().equals(fleet.transport().self())
+                ? null
+                : watchers.get(0).summary();
     }
 
     private Set<String> names() {

@@ -43,7 +43,11 @@ final class ClusterJson {
         List<Object> members = new ArrayList<>();
         Map<String, Verdict> lagging = ofLagByMember(cluster);
         for (MemberSnapshot member : cluster.members().values()) {
-            members.add(member(member, cluster.state().member(member.name())));
+            Map<String, Object> entry = member(member, cluster.state().member(member.name()));
+            entry.put(
+                    "serving",
+                    cluster.state().serving(member.name(), cluster.at()).toJson());
+            members.add(entry);
             if (!member.up()) {
                 // What it said last is told with its time; that it still holds nobody knows.
                 continue;

@@ -18,10 +18,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a cluster's API data that a fleet replicates. It has no timestamps, so it changes only when the cluster does. */
+/** The part of a cluster's API data that a fleet replicates. It changes only when the cluster does. */
 public final class ClusterSummary {
 
     static final String BLIND_SPOTS = "blind_spots";
+    static final String SERVING = "serving";
 
     private ClusterSummary() {}
 
@@ -52,6 +53,7 @@ public final class ClusterSummary {
                 .put("looked", cluster.looked())
                 .put("leaders", new JsonArray(cluster.leaders()))
                 .put("members", JsonObject.of("total", cluster.members().size(), "up", up))
+                .put(SERVING, new JsonObject(cluster.state().servingJson(cluster.at())))
                 .put("findings", byState(findings))
                 .put("votes", cluster.votes())
                 .put("quorum_lost", findings.stream().anyMatch(ClusterSummary::isQuorumLoss))
@@ -69,6 +71,7 @@ public final class ClusterSummary {
                 .put(
                         "members",
                         JsonObject.of("total", plan == null ? 0 : plan.members().size(), "up", 0))
+                .put(SERVING, new JsonObject())
                 .put("findings", byState(List.of()))
                 .put("votes", 0)
                 .put("quorum_lost", false)

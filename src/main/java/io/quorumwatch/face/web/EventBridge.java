@@ -37,7 +37,7 @@ final class EventBridge implements Routes {
 
     /** No longer than the bridge takes addresses. */
     private static final Pattern PUBLIC =
-            Pattern.compile("quorumwatch\\.(health|incident|(reading|verdict|event)\\..{1,180})");
+            Pattern.compile("quorumwatch\\.(health|incident|(reading|members|verdict|event)\\..{1,180})");
     /** SockJS serves more: a page that loads a script from elsewhere, for transports that are off here. */
     private static final Pattern SERVED = Pattern.compile("/eventbus/(info|websocket|[^/.]+/[^/.]+/websocket)");
 

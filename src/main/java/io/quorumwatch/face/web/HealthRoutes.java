@@ -15,7 +15,12 @@ final class HealthRoutes implements Routes {
 
     @Override
     public void mount(Router router) {
-        Routes.read(router, "/health", request -> Answer.whenThere(pages.aggregate(Answer.pretty(request)), request));
+        Routes.read(
+                router,
+                "/health",
+                request -> Answer.whenThere(
+                        pages.aggregate(Answer.pretty(request)).map(answer -> ProbeQuery.checked(answer, request)),
+                        request));
         Routes.read(
                 router,
                 "/health/:cluster",
@@ -31,8 +36,11 @@ final class HealthRoutes implements Routes {
 
     private static void answer(RoutingContext request, @Nullable Answer answer) {
         Answer known = answer == null
-                ? Answer.refusal(404, "component not found", "GET /health lists them under components")
+                ? Answer.refusal(
+                        404,
+                        "component not found",
+                        "GET /health lists them under components; for a member, use /health/{cluster}/members/{member}")
                 : answer;
-        known.to(request.request());
+        ProbeQuery.send(known, request);
     }
 }

@@ -27,12 +27,11 @@ final class ProbeRoutes implements Routes {
 
     @Override
     public void mount(Router router) {
-        Routes.read(router, "/livez", request -> ALIVE.to(request.request()));
+        Routes.read(router, "/livez", request -> ProbeQuery.send(ALIVE, request));
         Routes.read(
                 router,
                 "/readyz",
-                request -> Readiness.of(snapshots, clock.wall())
-                        .answer(shuttingDown, Answer.pretty(request))
-                        .to(request.request()));
+                request -> ProbeQuery.send(
+                        Readiness.of(snapshots, clock.wall()).answer(shuttingDown, Answer.pretty(request)), request));
     }
 }

@@ -167,6 +167,7 @@ public final class WebFace extends VerticleBase {
             AgentClock clock) {
         return List.of(
                 health,
+                new MemberHealthRoute(sources, clock),
                 probes,
                 router -> Routes.read(router, "/metrics", sources.metrics()),
                 new ClusterRoutes(vertx, sources, clock),

@@ -1,6 +1,7 @@
 package io.quorumwatch.judge.raft;
 
 import static io.quorumwatch.catalogue.Condition.APPLY_STALLED;
+import static io.quorumwatch.catalogue.Condition.MEMBER_NOT_SERVING;
 import static io.quorumwatch.catalogue.Condition.NO_SERVING_MEMBER;
 
 import io.quorumwatch.bus.MemberReading;
@@ -15,12 +16,15 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.Stability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -75,9 +79,45 @@ final class ServingRules implements RaftRules.Part {
         if (timing != null) {
             view.committee().forEach(member -> assessApply(now, member, findings));
         }
+        if (view.plan().timing(MEMBER_NOT_SERVING) != null) {
+            view.committee().forEach(member -> assessMember(now, view, member, findings));
+        }
         if (view.plan().timing(NO_SERVING_MEMBER) != null) {
             assessCluster(now, view, findings);
         }
+    }
+
+    private static void assessMember(Instant now, ClusterView view, MemberView member, Findings findings) {
+        Serving serving = view.state().serving(member.name(), now);
+        Instant since = Objects.requireNonNullElse(serving.since(), now);
+        Supplier<Map<String, Object>> evidence = () -> Map.of("reason", serving.label());
+        Stability stability = view.state().stability(member.name());
+        if (member.learns()) {
+            findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);
+        } else if (!serving.fails() && stability.droppedOutRecently(now)) {
+            findings.reportUnsettled(MEMBER_NOT_SERVING, member.name(), since, evidence);
+        } else if (serving.serves()) {
+            findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);
+        } else if (!serving.fails() || (serving.reason() == Serving.Reason.DOWN && !stability.interrupted())) {
+            findings.reportUnknown(MEMBER_NOT_SERVING, member.name(), member.whyUnseen(), Map::of);
+        } else if (serving.reason() == Serving.Reason.NO_LEADER) {
+            findings.reportUnknown(MEMBER_NOT_SERVING, member.name(), UnknownReason.NO_SINGLE_LEADER, Map::of);
+        } else if (isExpected(serving, member)
+                && now.isBefore(since.plus(view.plan().bootsWithin()))) {
+            findings.reportUnknown(MEMBER_NOT_SERVING, member.name(), UnknownReason.BOOTING, evidence);
+        } else if (member.observed().status().alarmed()) {
+            findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);
+        } else {
+            findings.reportTrue(MEMBER_NOT_SERVING, member.name(), since, evidence);
+        }
+    }
+
+    /** Starts and maintenance interrupt a member's service by design, and have conditions of their own for when they take too long. */
+    private static boolean isExpected(Serving serving, MemberView member) {
+        return serving.reason() == Serving.Reason.STARTING
+                || member.signals().isTrue(Signal.DEFRAGMENTING)
+                || member.signals().isTrue(Signal.DEGRADED)
+                || member.signals().isTrue(Signal.CHANGES_LEAD);
     }
 
     private void assessApply(Instant now, MemberView member, Findings findings) {

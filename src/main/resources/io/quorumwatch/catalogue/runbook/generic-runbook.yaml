@@ -4,7 +4,7 @@ symptoms:
   connectivity: {conditions: [bond-missing, partition, bond-flapping, quorum-lost, quorum-margin]}
   leadership: {conditions: [leader-absent, leader-multiple, leader-churn, election-fruitless]}
   history: {conditions: [history-rewritten, history-diverging]}
-  progress: {conditions: [member-lagging, catch-up-stuck, commit-frozen, no-serving-member]}
+  progress: {conditions: [member-lagging, catch-up-stuck, commit-frozen, no-serving-member, member-not-serving]}
   rounds: {conditions: [round-stall, round-slow, participants-zero]}
   load: {conditions: [proposals-failing, peer-round-trip-slow, resources-outside-baseline, traffic-outside-baseline]}
 
@@ -162,6 +162,7 @@ remedies:
   member-down.first: >-
     Check that {member} is running on {host}, then run `curl -m 5 {url}` from the agent's host, with the agent's credentials. A refused
     connection means that it is stopped, and a timeout that it is frozen or cut off.
+  member-not-serving.first: "Read the log of {member}, then check its disk and its network path to the {term:leader}."
   member-hung.first: "{process-state}."
   member-booting.first: Check that {member} reaches its peers and has the same {term:cluster} settings as they have.
   member-degraded.first: "{log:degraded|error|warn}."

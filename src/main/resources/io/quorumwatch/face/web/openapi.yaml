@@ -65,6 +65,23 @@ paths:
         "200": {$ref: "#/components/responses/Component"}
         "404": {$ref: "#/components/responses/Refusal"}
         "503": {$ref: "#/components/responses/Component"}
+  /health/{cluster}/members/{member}:
+    get:
+      tags: [probes]
+      summary: Readiness of one member
+      description: Returns 200 while clients can use the member, and 503 if they cannot or that is unknown.
+      parameters:
+        - {$ref: "#/components/parameters/cluster"}
+        - name: member
+          in: path
+          required: true
+          description: The member's configured or discovered name.
+          schema: {type: string}
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200": {$ref: "#/components/responses/Serving"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Serving"}
   /livez:
     get:
       tags: [probes]
@@ -570,6 +587,18 @@ components:
       description: Indent the JSON.
       schema: {type: string}
   responses:
+    Serving:
+      description: Whether the member serves.
+      content:
+        application/json:
+          schema:
+            allOf:
+              - {$ref: "#/components/schemas/Serving"}
+              - required: [cluster, member, schema_version]
+                properties:
+                  cluster: {type: string}
+                  member: {type: string}
+                  schema_version: {const: 1}
     Health:
       description: 200 when the status is `ready` or `affected`, else 503.
       content:
@@ -610,6 +639,13 @@ components:
         application/json:
           schema: {$ref: "#/components/schemas/Refusal"}
   schemas:
+    Serving:
+      type: object
+      required: [state]
+      properties:
+        state: {enum: [serving, not-serving, unknown]}
+        reason: {enum: [down, starting, cut-off, no-leader, stalled, lagging, unhealthy, learner]}
+        since: {type: string, format: date-time}
     Window:
       type: object
       required: [id, source, state, clusters, members, from, until, outage, reason, author]
@@ -840,6 +876,7 @@ components:
         votes: {type: integer, description: Expected number of voters; 0 for systems without consensus.}
         quorum_lost: {type: boolean, description: Whether no connected group of voters has a majority.}
         failure_tolerance: {type: [integer, "null"], description: Number of further member failures that the cluster tolerates.}
+        serving: {type: object, description: Each member's serving state., additionalProperties: {$ref: "#/components/schemas/Serving"}}
         stale: {type: boolean, description: "Whether no agent has current data, so that the counts are unknown."}
         agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
         incident: {$ref: "#/components/schemas/IncidentSummary"}
@@ -860,6 +897,7 @@ components:
         quorum_lost: {type: boolean}
         failure_tolerance: {type: [integer, "null"]}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
+        serving: {type: object, additionalProperties: {$ref: "#/components/schemas/Serving"}}
         links:
           type: object
           description: Peer connection state by member and peer, if the metrics identify peers.
@@ -893,6 +931,7 @@ components:
         role: {type: string, description: Its configured role.}
         state: {enum: [leader, follower, candidate, catching_up, booting, hung, unknown]}
         up: {type: boolean}
+        serving: {$ref: "#/components/schemas/Serving"}
         asked_at: {type: [string, "null"], format: date-time}
         answered_at: {type: [string, "null"], format: date-time}
         last_seen_at: {type: [string, "null"], format: date-time}

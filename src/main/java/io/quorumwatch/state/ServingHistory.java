@@ -1,0 +1,155 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.Serving.Reason;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives one member's {@link Serving} state from its scrapes. Immutable.
+ *
+ * <p>A member that serves stops when a symptom has lasted longer than a client waits, or longer than an election takes if there is one.
+ * Any other member starts to serve only when it has no symptom at all.
+ *
+ * @param detachedSince since when every scrape has shown the member without a leader
+ * @param unhealthySince since when it has failed its health checks
+ */
+record ServingHistory(
+        Serving serving,
+        Stability stability,
+        Progress progress,
+        @Nullable Instant detachedSince,
+        @Nullable Instant unhealthySince) {
+
+    static final ServingHistory NONE = new ServingHistory(Serving.UNKNOWN, Stability.STABLE, Progress.NONE, null, null);
+
+    /** A usual timeout of a client's request. */
+    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The deadline of a probe. One that fails sooner has been repeated by then. */
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final Set<Reason> DROPOUTS =
+            EnumSet.of(Reason.CUT_OFF, Reason.STALLED, Reason.LAGGING, Reason.UNHEALTHY);
+
+    /** Returns the history after the member's latest reading, which the cluster state already contains. */
+    ServingHistory with(ClusterState cluster, ObservedMember member, Instant now) {
+        Symptoms symptoms = new Symptoms(cluster, member, now);
+        if (member.up()) {
+            return (cluster.reading().restarted() ? restarted(now) : this).scraped(cluster, member, symptoms, now);
+        }
+        if (member.reachable(now)) {
+            return this;
+        }
+        Instant since = Objects.requireNonNullElse(member.failingSince(), now);
+        Serving next = become(symptoms.isDown() ? Reason.DOWN : Reason.UNKNOWN, since);
+        boolean gone = member.reachability(now) == Reachability.REFUSED;
+        Stability after = stability.withInterruption(!gone && (stability.interrupted() || serving.serves()));
+        return new ServingHistory(next, after, Progress.STARTED, null, null);
+    }
+
+    private ServingHistory restarted(Instant now) {
+        Serving starting = new Serving(Reason.STARTING, now);
+        return new ServingHistory(starting, Stability.STABLE, Progress.STARTED, null, null);
+    }
+
+    private ServingHistory scraped(ClusterState cluster, ObservedMember member, Symptoms symptoms, Instant now) {
+        Duration deadline = deadline(cluster.plan());
+        MemberStatus.Connection probe = member.status().connection();
+        boolean failsProbe = symptoms.failsProbe();
+        ServingHistory observed = new ServingHistory(
+                serving,
+                stability,
+                progress.with(symptoms.index(), symptoms.wantedIndex(), now, deadline),
+                Instants.since(detachedSince, symptoms.isDetached(), now),
+                Instants.since(
+                        unhealthySince,
+                        failsProbe || symptoms.reportsFailure(),
+                        failsProbe && probe != null ? Instants.later(probe.at(), now.minus(PROBE_TIMEOUT)) : now));
+        Serving next = member.loadBalanced() ? become(Reason.UNKNOWN, now) : observed.evaluate(cluster, symptoms, now);
+        boolean dropsOut = DROPOUTS.contains(next.reason()) && !member.status().alarmed() && hadStarted();
+        Stability after = next.serves()
+                ? stability.serving(now)
+                : stability.withInterruption(stability.interrupted() || dropsOut);
+        return new ServingHistory(next, after, observed.progress, observed.detachedSince, observed.unhealthySince);
+    }
+
+    private boolean hadStarted() {
+        return serving.serves() || serving.reason() == Reason.NO_LEADER;
+    }
+
+    private Serving evaluate(ClusterState cluster, Symptoms symptoms, Instant now) {
+        if (symptoms.isOutsideGroup()) {
+            return become(Reason.STARTING, now);
+        }
+        if (symptoms.isLearner()) {
+            return become(Reason.LEARNER, now);
+        }
+        Serving fault = confirmedFault(cluster, symptoms, now);
+        boolean starting = serving.reason() == Reason.STARTING;
+        if (fault != null) {
+            boolean catchesUp = fault.reason() == Reason.LAGGING || fault.reason() == Reason.STALLED;
+            // The time of a start or an election does not count as the member's own trouble.
+            Instant since = starting || serving.reason() == Reason.NO_LEADER ? now : fault.since();
+            return starting && catchesUp ? serving : become(fault.reason(), since);
+        }
+        boolean suspect = detachedSince != null || unhealthySince != null || progress.late();
+        if (serving.serves() || !suspect) {
+            return become(null, now);
+        }
+        return serving.reason() == Reason.DOWN
+                ? become(stability.interrupted() ? Reason.LAGGING : Reason.STARTING, now)
+                : serving;
+    }
+
+    private @Nullable Serving confirmedFault(ClusterState cluster, Symptoms symptoms, Instant now) {
+        if (hasLasted(detachedSince, CLIENT_TIMEOUT, cluster, now)) {
+            return new Serving(symptoms.othersHaveLeader() ? Reason.CUT_OFF : Reason.NO_LEADER, detachedSince);
+        }
+        if (detachedSince == null
+                && progress.late()
+                && hasLasted(progress.targetAt(), deadline(cluster.plan()), cluster, now)) {
+            boolean stalled = progress.isStalled(now, deadline(cluster.plan()));
+            return new Serving(stalled ? Reason.STALLED : Reason.LAGGING, progress.targetAt());
+        }
+        if (hasLasted(unhealthySince, PROBE_TIMEOUT, cluster, now)) {
+            // A member that is known to lag fails its health check for that reason.
+            boolean explained = progress.late() && serving.fails() && serving.reason() != Reason.STARTING;
+            return explained ? serving : new Serving(Reason.UNHEALTHY, unhealthySince);
+        }
+        return symptoms.isBehindChain() ? new Serving(Reason.LAGGING, now) : null;
+    }
+
+    private static boolean hasLasted(@Nullable Instant since, Duration period, ClusterState cluster, Instant now) {
+        if (since == null || now.isBefore(since.plus(period))) {
+            return false;
+        }
+        Timing election = cluster.plan().timing(Condition.LEADER_ABSENT);
+        return election == null
+                || since.isAfter(cluster.lastElection().plus(PROBE_TIMEOUT))
+                || !now.isBefore(since.plus(election.first()));
+    }
+
+    /** How long a member may take to apply an entry. Slow scrapes cannot measure less than a few intervals. */
+    private static Duration deadline(WatchPlan plan) {
+        return plan.staleAfter().compareTo(CLIENT_TIMEOUT) > 0 ? plan.staleAfter() : CLIENT_TIMEOUT;
+    }
+
+    /** Keeps the time at which the trouble began when only its reason changes. */
+    private Serving become(@Nullable Reason reason, @Nullable Instant since) {
+        if (reason == serving.reason() && serving.since() != null) {
+            return serving;
+        }
+        boolean continues =
+                stability.interrupted() && DROPOUTS.contains(reason) && serving.reason() != Reason.NO_LEADER;
+        return new Serving(reason, continues ? serving.since() : since);
+    }
+}

@@ -1,0 +1,150 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.Availability;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.catalogue.WatchPlan;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What the latest scrapes show about one member's service, before any of it has lasted long enough to count. */
+final class Symptoms {
+
+    /** Failures that happen on the agent's side and say nothing about other clients. */
+    private static final Set<ScrapeFailure> LOCAL_FAILURES =
+            Set.of(ScrapeFailure.ACCESS, ScrapeFailure.DNS, ScrapeFailure.INTERNAL);
+
+    private final ClusterState cluster;
+    private final WatchPlan plan;
+    private final ObservedMember member;
+    private final Signals signals;
+    private final Instant now;
+
+    Symptoms(ClusterState cluster, ObservedMember member, Instant now) {
+        this.cluster = cluster;
+        this.member = member;
+        this.now = now;
+        plan = cluster.plan();
+        signals = member.signals();
+    }
+
+    /** For an unreachable member: whether it is gone for others too. A refused connection alone may be a wrong port. */
+    boolean isDown() {
+        List<ObservedMember> peers =
+                cluster.members().stream().filter(ObservedMember::up).toList();
+        if (member.reachability(now) == Reachability.REFUSED) {
+            int expected = cluster.membership().size() - 1;
+            return member.lastSuccess() != null
+                    || peers.stream().anyMatch(peer -> peer.signals().get(Signal.BONDS) < expected);
+        }
+        List<@Nullable Boolean> links = peers.stream()
+                .<@Nullable Boolean>map(peer -> peer.linkTo(member))
+                .toList();
+        return links.contains(false)
+                && Collections.frequency(links, true) + 1 < cluster.membership().majority();
+    }
+
+    /** A member that finalizes rounds has joined, even if its metrics do not show the group. */
+    boolean isOutsideGroup() {
+        return signals.isFalse(Signal.IN_GROUP) && !(signals.get(Signal.ROUNDS_FINALIZED) > 0);
+    }
+
+    boolean isLearner() {
+        Membership membership = cluster.membership();
+        return signals.isTrue(Signal.LEARNER)
+                && !membership.voters().contains(member.name())
+                && (membership.listed() || member.config().role().equals("learner"));
+    }
+
+    /** Whether the member has no working connection to a leader that has a majority. */
+    boolean isDetached() {
+        if (signals.isFalse(Signal.HEARS_LEADER)) {
+            return true;
+        }
+        // Link gauges can outlast a fault, so a passing health check overrules them.
+        if (!isInGroup() || Objects.equals(member.status().healthy(), true)) {
+            return false;
+        }
+        if (signals.isTrue(Signal.LEADS)) {
+            return plan.timing(Condition.QUORUM_LOST) != null
+                    && plan.availability(Condition.QUORUM_LOST.key()) == Availability.NOT_READY
+                    && signals.get(Signal.BONDS) + 1 < cluster.membership().majority();
+        }
+        ObservedMember leader = cluster.soleLeader(now);
+        return leader == null ? nobodyLeads() : Objects.equals(member.linkTo(leader), false);
+    }
+
+    /** For a member that does not report whether it hears a leader. A voter that is not watched may lead. */
+    private boolean nobodyLeads() {
+        Membership membership = cluster.membership();
+        return signals.isFalse(Signal.LEADS)
+                && !signals.has(Signal.HEARS_LEADER)
+                && membership.size() == membership.group().size()
+                && !othersHaveLeader();
+    }
+
+    /** Whether another member leads, or the system has no elections. */
+    boolean othersHaveLeader() {
+        return plan.timing(Condition.LEADER_ABSENT) == null
+                || cluster.claimants().stream().anyMatch(leader -> leader.up() && !leader.equals(member));
+    }
+
+    /** Whether the latest probe failed. Its result describes the time at which it started. */
+    boolean failsProbe() {
+        MemberStatus status = member.status();
+        ScrapeFailure failure =
+                status.connection() == null ? null : status.connection().failure();
+        return Objects.equals(status.healthy(), false) || (failure != null && !LOCAL_FAILURES.contains(failure));
+    }
+
+    /** Whether the member's own metrics or alarms say that clients cannot use it. */
+    boolean reportsFailure() {
+        MemberStatus status = member.status();
+        // A member list proves that the client port accepted the probe, whatever the estimate says.
+        boolean listenerFull = status.members() == null && signals.get(Signal.CONNECTION_HEADROOM) <= 0;
+        return listenerFull
+                || status.alarmed()
+                || signals.isTrue(Signal.UNREADY)
+                || signals.isTrue(Signal.DIVERGED)
+                || (signals.isTrue(Signal.DEGRADED) && plan.timing(Condition.MEMBER_DEGRADED) != null);
+    }
+
+    boolean isBehindChain() {
+        return signals.get(Signal.SYNC_GAP) > plan.limit(Limit.SYNC_GAP_BLOCKS);
+    }
+
+    /** The newest entry that clients of the member can see. */
+    double index() {
+        return signals.get(signals.has(Signal.APPLIED_INDEX) ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX);
+    }
+
+    /** The newest entry that the member should have; {@code NaN} unless it replicates a log. */
+    double wantedIndex() {
+        if (!isInGroup() || plan.timing(Condition.LEADER_ABSENT) == null) {
+            return Double.NaN;
+        }
+        double wanted = signals.get(Signal.COMMIT_INDEX);
+        if (signals.get(Signal.PROPOSALS_PENDING) > 0) {
+            wanted = Math.max(wanted, index() + 1);
+        }
+        ObservedMember sole = cluster.soleLeader(now);
+        for (ObservedMember leader : cluster.claimants()) {
+            // Of several leaders, only an index that needed a majority is certain to last.
+            double committed = leader.signals().get(leader.equals(sole) ? Signal.COMMIT_INDEX : Signal.MAJORITY_INDEX);
+            wanted = leader.up() && committed > wanted ? committed : wanted;
+        }
+        return wanted;
+    }
+
+    private boolean isInGroup() {
+        return cluster.membership().group().contains(member.name());
+    }
+}
