@@ -79,7 +79,7 @@ class ArchitectureTest {
                 "state",
                 "time");
         onlyKnows("fleet", "bus", "catalogue", "config", "desk", "source", "state", "time", "disk");
-        onlyKnows("maintenance", "config", "disk", "fleet.transport", "time");
+        onlyKnows("maintenance", "config", "disk", "fleet.transport", "health.restart", "state", "time");
         onlyKnows("notify", "bus", "catalogue", "client", "config", "desk.health", "desk.journal", "disk", "time");
         onlyKnows("state", "bus", "catalogue", "config", "time");
         onlyKnows("judge", "state", "bus", "catalogue", "config", "time");

@@ -8,6 +8,7 @@ import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.desk.health.AgentIdentity;
 import io.quorumwatch.desk.health.ClusterDesk;
+import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.quorumwatch.desk.health.ExpectedCluster;
 import io.quorumwatch.desk.health.HealthAggregator;
@@ -24,6 +25,7 @@ import io.quorumwatch.incident.IncidentTracker;
 import io.quorumwatch.judge.watcher.SelfWatcher;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.notify.Notifier;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -94,8 +96,17 @@ public final class Desks {
                 new NotifierNews(metrics, new OwnPart("notify", Condition.NOTIFIER_FAILING, health, self), storage),
                 clock);
         maintenance = new MaintenanceManager(
-                config.agent().journalDirectory(), transport, new MaintenanceListener(incidents, health), clock);
+                config.agent().journalDirectory(),
+                transport,
+                this::stateOf,
+                new MaintenanceListener(incidents, health),
+                clock);
         log = new EventLog(names(config));
+    }
+
+    private @Nullable ClusterState stateOf(String cluster) {
+        ClusterSnapshot known = clusterSnapshots.cluster(cluster);
+        return known == null ? null : known.state();
     }
 
     /** In the order in which they start. */

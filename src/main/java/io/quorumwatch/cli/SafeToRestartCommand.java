@@ -1,6 +1,7 @@
 package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Complaints;
@@ -22,14 +23,16 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:The restart is safe",
+            "0:The restart is safe, and reserved if --reserve is given",
             "1:The restart is not safe",
-            "2:Invalid arguments, or unknown cluster or member",
-            "3:The agent is unreachable or gave no advice"
+            "2:Invalid arguments or token, or unknown cluster or member",
+            "3:The agent is unreachable, gave no advice or could not reserve"
         })
 final class SafeToRestartCommand implements Callable<Integer> {
 
     private static final int NO_ADVICE = 3;
+
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Console console;
     private final Duration retryInterval;
@@ -45,6 +48,29 @@ final class SafeToRestartCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             description = "Retry until the restart is safe, for at most this long, for example 5m")
     private String wait = "0s";
+
+    @Option(
+            names = "--reserve",
+            paramLabel = "DURATION",
+            description =
+                    "If it is safe, refuse other restarts in the cluster until this member has restarted and serves, for at"
+                            + " most this long, for example 5m. Needs the write token")
+    private @Nullable String reserve;
+
+    @Option(
+            names = "--holder",
+            paramLabel = "NAME",
+            description = "Shown to callers that the reservation refuses; default: your user name and process ID")
+    private String holder = System.getProperty("user.name", "unknown") + " (pid "
+            + ProcessHandle.current().pid() + ")";
+
+    @Option(
+            names = "--release",
+            description = "End the member's reservation instead of checking. Needs the write token")
+    private boolean release;
+
+    @Mixin
+    private WriteToken token = new WriteToken();
 
     @Mixin
     private AgentAddress agent = new AgentAddress();
@@ -71,6 +97,9 @@ final class SafeToRestartCommand implements Callable<Integer> {
         if (limit == null) {
             throw CommandFailure.usage("--wait: found '" + wait + "', expected a duration such as 30s or 5m");
         }
+        if (release && (reserve != null || !limit.isZero())) {
+            throw CommandFailure.usage("--release cannot be combined with --reserve or --wait");
+        }
         long startNanos = System.nanoTime();
         String reported = "";
         while (true) {
@@ -96,17 +125,62 @@ final class SafeToRestartCommand implements Callable<Integer> {
         return attempt.exitCode();
     }
 
+    private Attempt release() {
+        AgentAddress.Reply reply = write("DELETE", null);
+        JsonNode body = reply.body();
+        if (!body.has("released")) {
+            return new Attempt(NO_ADVICE, reply.error(), null);
+        }
+        String text = body.path("released").asBoolean()
+                ? "Released the reservation of " + member + "."
+                : member + " has no reservation.";
+        return new Attempt(
+                ExitCode.OK,
+                text
+                        + (body.path("unconfirmed_agents").asInt() > 0
+                                ? " Some agents will receive this after reconnecting."
+                                : ""),
+                body);
+    }
+
+    private AgentAddress.Reply write(String method, @Nullable JsonNode body) {
+        String path = clusterPath() + "/reservations/" + AgentAddress.encode(member);
+        AgentAddress.Reply reply = agent.write(method, path, body, token.read(), WRITE_TIMEOUT);
+        if (reply.status() / 100 == 4) {
+            // Waiting does not help with any of these. An older agent rejects the route in one of several ways.
+            boolean understood = reply.status() == 400
+                    || reply.status() == 409
+                    || reply.error().startsWith("unknown ");
+            throw CommandFailure.usage(cluster + " " + member + ": " + reply.error()
+                    + (understood ? "" : ". Reservations need the write token and an agent that supports them"));
+        }
+        return reply;
+    }
+
+    private String clusterPath() {
+        return "/api/v1/clusters/" + AgentAddress.encode(cluster);
+    }
+
     private Attempt request() {
-        AgentAddress.Reply reply;
         try {
-            reply = agent.get("/api/v1/clusters/" + AgentAddress.encode(cluster) + "/safe-to-restart?member="
-                    + AgentAddress.encode(member));
+            return release ? release() : check();
         } catch (CommandFailure failure) {
             if (failure.exitCode() == ExitCode.USAGE) {
                 throw failure;
             }
             return new Attempt(NO_ADVICE, String.valueOf(failure.getMessage()), null);
         }
+    }
+
+    private Attempt check() {
+        AgentAddress.Reply reply = reserve == null
+                ? agent.get(clusterPath() + "/safe-to-restart?member=" + AgentAddress.encode(member))
+                : write(
+                        "POST",
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("for", reserve)
+                                .put("holder", holder));
         JsonNode body = reply.body();
         if (reply.status() == 400 || reply.status() == 404) {
             throw CommandFailure.usage(
@@ -116,13 +190,20 @@ final class SafeToRestartCommand implements Callable<Integer> {
         if (reply.status() == 503 && body.has("remedy")) {
             return new Attempt(NO_ADVICE, reply.error(), null);
         }
-        if (reply.status() != 200 || !body.path("safe").isBoolean()) {
+        boolean safe = body.path("safe").booleanValue();
+        // Only 201 confirms a reservation.
+        if (reply.status() != (safe && reserve != null ? 201 : 200)
+                || !body.path("safe").isBoolean()) {
             return new Attempt(NO_ADVICE, "the response has no restart advice (HTTP " + reply.status() + ")", null);
         }
-        boolean safe = body.path("safe").booleanValue();
+        JsonNode held = body.path("reservation");
         String text = member + (safe ? " is safe" : " is NOT safe") + " to restart ("
                 + body.path("reason").asText() + "). " + body.path("message").asText()
-                + (safe && body.path("leads").asBoolean() ? " It is the leader, so writes pause for an election." : "");
+                + (safe && body.path("leads").asBoolean() ? " It is the leader, so writes pause for an election." : "")
+                + (safe && held.path("member").asText().equals(member)
+                        ? " Reserved by " + held.path("holder").asText() + " until "
+                                + held.path("until").asText() + "."
+                        : "");
         return new Attempt(safe ? ExitCode.OK : ExitCode.FAILED, text.strip(), body);
     }
 }

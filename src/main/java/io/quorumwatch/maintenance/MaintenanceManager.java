@@ -5,6 +5,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 /** Combines configured windows with those added through the API, and applies them. Public methods may be called from any thread. */
 public final class MaintenanceManager extends VerticleBase {
 
+    private static final String NAME = "maintenance";
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(5);
     private static final int MAX_QUEUED_UPDATES = 64;
     private static final Logger logger = LoggerFactory.getLogger(MaintenanceManager.class);
@@ -46,6 +48,7 @@ public final class MaintenanceManager extends VerticleBase {
             @Nullable Path tokenFile) {}
 
     private final WindowStore store;
+    private final Reservations reservations;
     private final @Nullable FleetTransport transport;
     private final Function<MaintenanceSchedule, Future<Void>> listener;
     private final AgentClock clock;
@@ -61,14 +64,17 @@ public final class MaintenanceManager extends VerticleBase {
      *
      * @param directory where windows are persisted; without one, they cannot be added on this agent
      * @param transport null without a fleet
+     * @param states the state of each cluster that this agent watches, which shows when a reserved restart is complete
      * @param listener applies the schedule; a change succeeds only after it has
      */
     public MaintenanceManager(
             @Nullable Path directory,
             @Nullable FleetTransport transport,
+            Function<String, @Nullable ClusterState> states,
             Function<MaintenanceSchedule, Future<Void>> listener,
             AgentClock clock) {
-        store = new WindowStore(directory);
+        store = new WindowStore(directory, NAME);
+        reservations = new Reservations(directory, transport, states, this::update, clock);
         this.transport = transport;
         this.listener = listener;
         this.clock = clock;
@@ -76,14 +82,17 @@ public final class MaintenanceManager extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        return update(() -> store.merge(WindowSet.EMPTY, clock.wall())).onSuccess(loaded -> {
-            if (transport != null) {
-                replicator = new WindowReplicator(vertx, transport, store::set);
-                replicator.start(this::receive);
-            }
-            sync = new PollLoop(Timers.of(vertx), clock, SYNC_INTERVAL, tick -> sync());
-            sync.start(Duration.ZERO);
-        });
+        return update(() -> store.merge(WindowSet.EMPTY, clock.wall()))
+                .compose(loaded -> reservations.start(context))
+                .onSuccess(loaded -> {
+                    if (transport != null) {
+                        replicator = new WindowReplicator(vertx, transport, NAME, store::set);
+                        replicator.start(this::receive);
+                    }
+                    sync = new PollLoop(
+                            Timers.of(vertx), clock, SYNC_INTERVAL, tick -> Future.join(sync(), reservations.sync()));
+                    sync.start(Duration.ZERO);
+                });
     }
 
     @Override
@@ -116,6 +125,10 @@ public final class MaintenanceManager extends VerticleBase {
 
     private static Set<String> memberNames(ClusterConfig cluster) {
         return cluster.members().stream().map(MemberConfig::name).collect(Collectors.toUnmodifiableSet());
+    }
+
+    public Reservations reservations() {
+        return reservations;
     }
 
     public MaintenanceSchedule schedule() {
@@ -162,9 +175,10 @@ public final class MaintenanceManager extends VerticleBase {
                 .compose(done -> replicator == null ? Future.succeededFuture(0) : replicator.push());
     }
 
-    private Future<?> receive(Buffer encoded) {
+    private Future<Buffer> receive(Buffer encoded) {
         return update(() -> store.merge(WindowCodec.decode(encoded).set(), clock.wall()))
-                .expecting(persisted -> persisted);
+                .expecting(persisted -> persisted)
+                .map(Buffer.buffer());
     }
 
     /** Drops expired entries and retries failed writes. */
@@ -190,7 +204,8 @@ public final class MaintenanceManager extends VerticleBase {
     }
 
     private Future<Void> apply() {
-        List<String> problems = store.problems();
+        List<String> problems = Stream.concat(store.problems().stream(), reservations.problems().stream())
+                .toList();
         if (!problems.equals(schedule.problems())) {
             problems.forEach(
                     problem -> logger.atError().addKeyValue("error", problem).log("maintenance_storage_failed"));

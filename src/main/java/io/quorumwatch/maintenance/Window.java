@@ -1,6 +1,7 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.health.restart.Reservation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -12,14 +13,52 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A maintenance window with its identity. A window is never edited, only ended. */
-public record Window(String id, Maintenance scope, @Nullable String author) {
+/**
+ * A maintenance window with its identity, or the stored form of a {@link Reservation}. A window is never edited, only ended.
+ *
+ * @param processStart see {@link Reservation#processStart}
+ */
+public record Window(
+        String id,
+        Maintenance scope,
+        @Nullable String author,
+        @Nullable Double processStart) {
 
     private static final String CONFIGURED = "config-";
 
+    Window(String id, Maintenance scope, @Nullable String author) {
+        this(id, scope, author, null);
+    }
+
     static Window create(Maintenance scope, @Nullable String author) {
+        return new Window(randomId(), scope, author);
+    }
+
+    static Window of(Reservation reservation) {
+        Maintenance scope = new Maintenance(
+                Set.of(reservation.cluster()),
+                Set.of(reservation.member()),
+                reservation.from(),
+                reservation.until(),
+                false,
+                null);
+        return new Window(randomId(), scope, reservation.holder(), reservation.processStart());
+    }
+
+    /** The inverse of {@link #of}. */
+    Reservation toReservation() {
+        return new Reservation(
+                String.join(",", scope.clusters()),
+                String.join(",", scope.members()),
+                String.valueOf(author),
+                Objects.requireNonNullElse(scope.from(), Instant.MIN),
+                scope.until(),
+                processStart);
+    }
+
+    private static String randomId() {
         String random = UUID.randomUUID().toString();
-        return new Window(random.substring(random.lastIndexOf('-') + 1), scope, author);
+        return random.substring(random.lastIndexOf('-') + 1);
     }
 
     static Window configured(int position, Maintenance scope) {
@@ -36,7 +75,8 @@ public record Window(String id, Maintenance scope, @Nullable String author) {
                         Objects.requireNonNull(json.getInstant("until")),
                         json.getBoolean("outage"),
                         json.getString("reason")),
-                json.getString("author"));
+                json.getString("author"),
+                json.containsKey("process_start") ? Double.valueOf(json.getString("process_start")) : null);
     }
 
     private static Set<String> names(JsonArray names) {
@@ -49,7 +89,7 @@ public record Window(String id, Maintenance scope, @Nullable String author) {
 
     /** The stored form. */
     JsonObject toJson() {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("id", id)
                 .put("clusters", List.copyOf(scope.clusters()))
                 .put("members", List.copyOf(scope.members()))
@@ -58,6 +98,8 @@ public record Window(String id, Maintenance scope, @Nullable String author) {
                 .put("outage", scope.outage())
                 .put("reason", scope.reason())
                 .put("author", author);
+        // As text, because the checksum needs a value that is encoded again exactly as it was read.
+        return processStart == null ? json : json.put("process_start", processStart.toString());
     }
 
     /** The API form of a window that has not expired. */

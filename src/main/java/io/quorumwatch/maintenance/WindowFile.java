@@ -15,17 +15,18 @@ import java.util.UUID;
 /** Stores windows in the journal directory. It never overwrites content that it could not read without keeping a copy. All I/O blocks. */
 final class WindowFile {
 
-    static final String NAME = "maintenance.jsonl";
-
-    private static final String BACKUP_PREFIX = NAME + ".damaged-";
     private static final long MAX_BYTES = 32L << 20;
 
     private final Path directory;
+    private final String name;
     private final Path file;
+    private final String backupPrefix;
 
-    WindowFile(Path directory) {
+    WindowFile(Path directory, String name) {
         this.directory = directory;
-        file = directory.resolve(NAME);
+        this.name = name;
+        file = directory.resolve(name + ".jsonl");
+        backupPrefix = name + ".jsonl.damaged-";
     }
 
     Path path() {
@@ -44,13 +45,13 @@ final class WindowFile {
 
     /** Merges the set into the file, repairs any damage, and returns the result once it is durable. */
     WindowSet merge(WindowSet set, Instant now) throws IOException {
-        DirectoryLock lock = DirectoryLock.take(directory, "maintenance.lock");
+        DirectoryLock lock = DirectoryLock.take(directory, name + ".lock");
         try (lock) {
             WindowCodec.Decoded stored = read();
             if (stored.damaged()) {
                 // Named after the content, so that retries do not pile up copies.
                 byte[] content = Files.readAllBytes(file);
-                DurableFiles.write(directory.resolve(BACKUP_PREFIX + UUID.nameUUIDFromBytes(content)), content);
+                DurableFiles.write(directory.resolve(backupPrefix + UUID.nameUUIDFromBytes(content)), content);
             }
             WindowSet merged = set.merge(stored.set()).prune(now);
             if (stored.damaged() || !merged.equals(stored.set())) {
@@ -65,7 +66,7 @@ final class WindowFile {
     List<Path> backups() throws IOException {
         List<Path> backups = new ArrayList<>();
         if (Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, BACKUP_PREFIX + "*")) {
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, backupPrefix + "*")) {
                 entries.forEach(backups::add);
             }
         }

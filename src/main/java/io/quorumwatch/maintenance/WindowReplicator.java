@@ -7,8 +7,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Replicates windows within a fleet. A change is pushed at once. In addition, agents announce a digest and push their set to any agent
@@ -16,48 +19,75 @@ import java.util.function.Supplier;
  */
 final class WindowReplicator {
 
-    private static final String DIGEST = "maintenance.digest";
-    private static final String WINDOWS = "maintenance.windows";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+    /**
+     * The result of sending the set to all live agents.
+     *
+     * @param failed the live agents that did not confirm it
+     * @param fleetSize the number of agents that there should be, including this one
+     */
+    record Sent(List<Buffer> responses, List<String> failed, int fleetSize) {
+
+        boolean reachedMajority() {
+            return (responses.size() + 1) * 2 > fleetSize;
+        }
+    }
+
+    private final String digestTopic;
+    private final String windowsTopic;
     private final Vertx vertx;
     private final FleetTransport transport;
     private final Supplier<WindowSet> current;
 
-    WindowReplicator(Vertx vertx, FleetTransport transport, Supplier<WindowSet> current) {
+    WindowReplicator(Vertx vertx, FleetTransport transport, String name, Supplier<WindowSet> current) {
+        digestTopic = name + ".digest";
+        windowsTopic = name + ".windows";
         this.vertx = vertx;
         this.transport = transport;
         this.current = current;
     }
 
-    /** Passes the encoded sets of other agents to the receiver from now on. */
-    void start(Function<Buffer, Future<?>> receiver) {
-        transport.respond(WINDOWS, (sender, body) -> receiver.apply(body).map(Buffer.buffer()));
+    /** Passes the encoded sets of other agents to the receiver from now on, which returns the response. */
+    void start(Function<Buffer, Future<Buffer>> receiver) {
+        transport.respond(windowsTopic, (sender, body) -> receiver.apply(body));
         transport.respond(
-                DIGEST,
+                digestTopic,
                 (sender, digest) -> digest.toString().equals(current.get().digest())
                         ? Future.succeededFuture(Buffer.buffer())
-                        : encode().compose(body -> transport.request(sender, WINDOWS, body, TIMEOUT)));
+                        : encode().compose(body -> transport.request(sender, windowsTopic, body, TIMEOUT)));
         transport.onMembership(membership -> announce());
     }
 
     void announce() {
-        transport.publish(DIGEST, Buffer.buffer(current.get().digest()));
+        transport.publish(digestTopic, Buffer.buffer(current.get().digest()));
     }
 
     /** Sends the windows to all live agents, and returns how many of the expected agents did not confirm them. */
     Future<Integer> push() {
+        return send().map(sent -> sent.fleetSize() - 1 - sent.responses().size());
+    }
+
+    Future<Sent> send() {
         return encode().compose(body -> {
             Membership membership = transport.membership();
-            int peers = Math.max(membership.expected(), membership.agents().size()) - 1;
-            List<Future<Buffer>> requests = membership.agents().stream()
+            Map<String, Future<Buffer>> requests = membership.agents().stream()
                     .filter(agent -> !agent.equals(transport.self()))
-                    .map(agent -> transport.request(agent, WINDOWS, body, TIMEOUT))
-                    .toList();
-            return Future.join(requests)
+                    .collect(Collectors.toMap(
+                            agent -> agent, agent -> transport.request(agent, windowsTopic, body, TIMEOUT)));
+            return Future.join(List.copyOf(requests.values()))
                     .otherwiseEmpty()
-                    .map(done -> peers
-                            - (int) requests.stream().filter(Future::succeeded).count());
+                    .map(done -> new Sent(
+                            requests.values().stream()
+                                    .filter(Future::succeeded)
+                                    .map(Future::result)
+                                    .toList(),
+                            requests.keySet().stream()
+                                    .filter(agent -> Objects.requireNonNull(requests.get(agent))
+                                            .failed())
+                                    .sorted()
+                                    .toList(),
+                            Math.max(membership.expected(), membership.agents().size())));
         });
     }
 

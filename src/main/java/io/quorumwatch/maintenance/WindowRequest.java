@@ -100,7 +100,8 @@ final class WindowRequest {
         return time;
     }
 
-    private @Nullable String text(String field) {
+    @Nullable
+    String text(String field) {
         Object value = json.getValue(field);
         if (value == null) {
             return null;
@@ -132,7 +133,7 @@ final class WindowRequest {
         return names;
     }
 
-    private static void requireKnown(String kind, Set<String> names, Collection<String> known) {
+    static void requireKnown(String kind, Set<String> names, Collection<String> known) {
         for (String name : names) {
             if (!known.contains(name)) {
                 throw invalid(
@@ -146,7 +147,7 @@ final class WindowRequest {
         }
     }
 
-    private static MaintenanceException invalidField(String field, String expected) {
+    static MaintenanceException invalidField(String field, String expected) {
         return invalid("invalid value of \"" + field + "\"", "expected " + expected);
     }
 

@@ -16,12 +16,19 @@ final class WindowStore {
     /** Includes tombstones. Only additions are limited: ending and replication must always succeed. */
     private static final int MAX_ENTRIES = 10_000;
 
+    private final String name;
     private final @Nullable WindowFile file;
     private volatile WindowSet set = WindowSet.EMPTY;
     private volatile List<String> problems = List.of();
 
-    WindowStore(@Nullable Path directory) {
-        file = directory == null ? null : new WindowFile(directory);
+    /** The name is that of the file, without its extension. */
+    WindowStore(@Nullable Path directory, String name) {
+        this.name = name;
+        file = directory == null ? null : new WindowFile(directory, name);
+    }
+
+    boolean isDurable() {
+        return file != null;
     }
 
     WindowSet set() {
@@ -84,9 +91,9 @@ final class WindowStore {
                 set = file.merge(set, now);
             }
             problems = file.backups().stream()
-                    .map(backup ->
-                            "the maintenance file was damaged, so windows may be missing; compare them with the copy in "
-                                    + backup + ", then delete it")
+                    .map(backup -> "the " + name
+                            + " file was damaged, so entries may be missing; compare them with the copy in " + backup
+                            + ", then delete it")
                     .toList();
             return true;
         } catch (IOException failure) {

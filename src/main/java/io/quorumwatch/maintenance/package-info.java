@@ -1,4 +1,4 @@
-/** Maintenance windows that are added at run time: validation, persistence and replication within a fleet. */
+/** Maintenance windows that are added at run time, and restart reservations: validation, persistence and replication within a fleet. */
 @NullMarked
 package io.quorumwatch.maintenance;
 

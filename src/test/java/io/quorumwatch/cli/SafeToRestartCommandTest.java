@@ -6,11 +6,15 @@ import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.cli.agent.FakeAgent;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 class SafeToRestartCommandTest {
 
@@ -68,6 +72,15 @@ class SafeToRestartCommandTest {
         assertThat(run("--format=text").code()).isEqualTo(3);
         agent.close();
         assertThat(run("--format=text").code()).isEqualTo(3);
+    }
+
+    @Test
+    void neverReportsAReservationThatTheAgentDidNotConfirm(@TempDir Path directory) throws IOException {
+        agent.says("/api/v1/clusters/acme/reservations/m1", 200, SAFE);
+        Path token = Files.writeString(directory.resolve("token"), "secret");
+        Ended ended =
+                cli.run("safe-to-restart", "acme", "m1", "--url", agent.url(), "--reserve=5m", "--token-file=" + token);
+        assertThat(ended.code()).isEqualTo(3);
     }
 
     private Ended run(String option) {

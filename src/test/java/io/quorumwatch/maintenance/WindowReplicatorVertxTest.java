@@ -84,6 +84,7 @@ class WindowReplicatorVertxTest {
         MaintenanceManager manager = new MaintenanceManager(
                 directory.resolve(name),
                 network.join(name),
+                cluster -> null,
                 schedule -> {
                     applied.put(name, schedule.windows());
                     return Future.succeededFuture();

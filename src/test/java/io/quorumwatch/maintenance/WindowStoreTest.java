@@ -30,7 +30,7 @@ class WindowStoreTest {
 
     @BeforeEach
     void addTwoWindows() {
-        file = directory.resolve(WindowFile.NAME);
+        file = directory.resolve("maintenance.jsonl");
         store = restart();
         store.add(window("first"), NOW);
         store.add(window("second"), NOW);
@@ -54,7 +54,7 @@ class WindowStoreTest {
         Files.writeString(file, damaged);
 
         assertThat(restart().set().windows()).containsOnlyKeys("second");
-        Path backup = new WindowFile(directory).backups().get(0);
+        Path backup = new WindowFile(directory, "maintenance").backups().get(0);
         assertThat(Files.readString(backup)).isEqualTo(damaged);
         assertThat(restart().problems()).singleElement().asString().contains(backup.toString());
         Files.delete(backup);
@@ -81,7 +81,7 @@ class WindowStoreTest {
 
     @Test
     void aFailingDiskPreventsAddingButNotEnding() throws IOException {
-        Path obstacle = Files.createDirectory(directory.resolve(WindowFile.NAME + ".new"));
+        Path obstacle = Files.createDirectory(directory.resolve("maintenance.jsonl.new"));
 
         assertThatThrownBy(() -> store.add(window("third"), NOW)).hasMessageContaining("not added");
         assertThatThrownBy(() -> store.end("first", NOW)).hasMessageContaining("a restart could restore it");
@@ -93,7 +93,7 @@ class WindowStoreTest {
 
     @Test
     void addingNeedsADirectoryAndRoom() {
-        assertThatThrownBy(() -> new WindowStore(null).add(window("third"), NOW))
+        assertThatThrownBy(() -> new WindowStore(null, "maintenance").add(window("third"), NOW))
                 .hasMessageContaining("cannot persist");
         Map<String, Window> many = IntStream.range(2, WindowStore.MAX_WINDOWS)
                 .mapToObj(String::valueOf)
@@ -103,7 +103,7 @@ class WindowStoreTest {
     }
 
     private WindowStore restart() {
-        WindowStore restarted = new WindowStore(directory);
+        WindowStore restarted = new WindowStore(directory, "maintenance");
         var unused = restarted.merge(WindowSet.EMPTY, NOW);
         return restarted;
     }

@@ -85,8 +85,14 @@ public final class AgentAddress {
 
     /** Like {@link #get}, for a request that is authorized by a bearer token. */
     public Reply write(String method, String path, @Nullable JsonNode body, String token) {
+        return write(method, path, body, token, DEADLINE);
+    }
+
+    /** A write that may take longer than other requests. */
+    public Reply write(String method, String path, @Nullable JsonNode body, String token, Duration deadline) {
         Base base = base();
         HttpRequest request = request(base, path)
+                .timeout(deadline)
                 .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : body.toString()))
@@ -143,8 +149,9 @@ public final class AgentAddress {
             client.sslContext(AgentTrust.in(authorities));
         }
         CompletableFuture<HttpResponse<byte[]>> answer = client.build().sendAsync(request, head -> capped());
+        Duration deadline = request.timeout().orElse(DEADLINE);
         try {
-            return answer.get(DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
+            return answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failed) {
             String distrust = AgentTrust.complaint(failed, authorities);
             if (distrust != null) {
@@ -155,7 +162,7 @@ public final class AgentAddress {
             throw unreachable(base, why);
         } catch (TimeoutException late) {
             boolean unused = answer.cancel(true);
-            throw unreachable(base, "timed out after " + DEADLINE.toSeconds() + " s");
+            throw unreachable(base, "timed out after " + deadline.toSeconds() + " s");
         } catch (InterruptedException asked) {
             Thread.currentThread().interrupt();
             throw CommandFailure.failed("interrupted");

@@ -16,7 +16,9 @@ record ClusterRequest(String cluster, Part part, MultiMap query) {
         CHARTS("/charts"),
         MESSAGES("/messages"),
         COMPONENTS("/components"),
-        RESTART_ADVICE("/safe-to-restart");
+        RESTART_ADVICE("/safe-to-restart"),
+        /** The only one that changes something, so it is never served by GET. */
+        RESERVATION("/reservations/:member");
 
         final String path;
 

@@ -12,6 +12,7 @@ final class ClusterRoutes implements Routes {
 
     private final ClusterDirectory directory;
     private final Function<ClusterRequest, Future<Answer>> details;
+    private final ReservationRoutes reservations;
     private final AgentClock clock;
 
     ClusterRoutes(Vertx vertx, WebSources sources, AgentClock clock) {
@@ -20,6 +21,7 @@ final class ClusterRoutes implements Routes {
         LocalClusters local = new LocalClusters(vertx, sources, clock);
         FleetSources fleet = sources.fleet();
         details = fleet == null ? local::get : new OwnerClient(fleet, local, clock)::get;
+        reservations = new ReservationRoutes(sources, details, clock);
     }
 
     @Override
@@ -29,8 +31,11 @@ final class ClusterRoutes implements Routes {
                 "/api/v1/clusters",
                 request -> Answer.fromWorker(request, () -> directory.overview(clock.wall())));
         for (ClusterRequest.Part part : ClusterRequest.Part.values()) {
-            Routes.read(router, part.path, request -> respond(request, part));
+            if (part != ClusterRequest.Part.RESERVATION) {
+                Routes.read(router, part.path, request -> respond(request, part));
+            }
         }
+        reservations.mount(router);
     }
 
     static Answer unknownCluster() {

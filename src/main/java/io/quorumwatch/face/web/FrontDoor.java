@@ -41,7 +41,7 @@ final class FrontDoor implements Handler<HttpServerRequest> {
 
     @Override
     public void handle(HttpServerRequest request) {
-        if (isPush(request) || MaintenanceRoutes.isWrite(request)) {
+        if (isPush(request) || WriteRequests.isWrite(request)) {
             // Its token is its own, and stands where the password would stand.
             Answer.guard(request.response());
             router.handle(request);

@@ -22,7 +22,8 @@ final class LocalClusters {
         this.clock = clock;
         directory = new ClusterDirectory(sources);
         details = new DetailRoutes(sources.details());
-        restarts = new RestartRoute(vertx, sources.clusters(), clock);
+        restarts = new RestartRoute(
+                vertx, sources.clusters(), sources.maintenance().reservations(), clock);
     }
 
     /** Fails if this agent does not watch the cluster. */
@@ -39,7 +40,7 @@ final class LocalClusters {
             case MESSAGES -> vertx.executeBlocking(() -> details.messages(cluster, request.query()));
             case COMPONENTS -> vertx.executeBlocking(() -> details.components(cluster, request.query()));
             // A cluster that is handed over during the check must not be reported as unknown.
-            case RESTART_ADVICE ->
+            case RESTART_ADVICE, RESERVATION ->
                 restarts.respond(request)
                         .expecting(advice ->
                                 sources.fleet() == null || sources.clusters().cluster(request.cluster()) != null);

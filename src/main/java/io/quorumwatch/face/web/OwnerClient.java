@@ -12,6 +12,9 @@ final class OwnerClient {
     /** Longer than restart advice takes, and shorter than the command line's timeout. */
     private static final Duration DEADLINE = Duration.ofMillis(4500);
 
+    /** A reservation is also persisted and replicated. */
+    private static final Duration RESERVATION_DEADLINE = Duration.ofSeconds(8);
+
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
 
     /** HTTP clients must not fill the queues that the fleet's own state depends on. */
@@ -29,7 +32,8 @@ final class OwnerClient {
     }
 
     Future<Answer> get(ClusterRequest request) {
-        long deadlineNanos = clock.nanos() + DEADLINE.toNanos();
+        boolean reserves = request.part() == ClusterRequest.Part.RESERVATION;
+        long deadlineNanos = clock.nanos() + (reserves ? RESERVATION_DEADLINE : DEADLINE).toNanos();
         List<FleetView.Watcher> watchers = fleet.watchers(request.cluster());
         Future<Answer> response = watchers.isEmpty()
                 ? local.get(request)
@@ -42,7 +46,9 @@ final class OwnerClient {
         }
         return response.otherwise(failure -> Answer.refusal(
                 503,
-                "no agent that watches this cluster is available",
+                reserves
+                        ? "no agent that watches this cluster confirmed the reservation; it may be unavailable, or of a release without reservations"
+                        : "no agent that watches this cluster is available",
                 "retry in a few seconds; GET /api/v1/fleet lists the agents"));
     }
 
@@ -58,7 +64,9 @@ final class OwnerClient {
             return Future.failedFuture("too many concurrent requests");
         }
         inFlight++;
-        Duration timeout = request.part() == ClusterRequest.Part.RESTART_ADVICE ? left : ATTEMPT_TIMEOUT;
+        boolean scrapes = request.part() == ClusterRequest.Part.RESTART_ADVICE
+                || request.part() == ClusterRequest.Part.RESERVATION;
+        Duration timeout = scrapes ? left : ATTEMPT_TIMEOUT;
         return fleet.transport()
                 .request(agent, ClusterRequest.TOPIC, request.encode(), timeout)
                 .andThen(done -> inFlight--)

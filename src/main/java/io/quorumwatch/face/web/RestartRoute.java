@@ -3,16 +3,23 @@ package io.quorumwatch.face.web;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.ClusterSnapshots;
+import io.quorumwatch.health.restart.Reservation;
 import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.maintenance.MaintenanceException;
+import io.quorumwatch.maintenance.ReservationRequest;
+import io.quorumwatch.maintenance.Reservations;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 
 /** Serves {@code safe-to-restart}: scrapes and probes the cluster on demand, and advises only on those results. */
@@ -26,11 +33,16 @@ final class RestartRoute {
 
     private static final int MAX_RETRIES = 4;
 
+    /** The parameter of a forwarded reservation that holds the body of its request. */
+    static final String RESERVE = "reserve";
+
     private final Vertx vertx;
     private final ClusterSnapshots snapshots;
+    private final Reservations reservations;
     private final AgentClock clock;
 
-    RestartRoute(Vertx vertx, ClusterSnapshots snapshots, AgentClock clock) {
+    RestartRoute(Vertx vertx, ClusterSnapshots snapshots, Reservations reservations, AgentClock clock) {
+        this.reservations = reservations;
         this.vertx = vertx;
         this.snapshots = snapshots;
         this.clock = clock;
@@ -63,11 +75,44 @@ final class RestartRoute {
         return validated(request, (cluster, member) -> {
             Instant now = clock.wall();
             RestartAdvice advice = RestartAdvice.of(cluster, member, now, requestedAt);
-            return advice.reason() == RestartAdvice.Reason.STALE && retries > 0
-                    ? adviseLater(request, requestedAt, retries - 1)
-                    : Future.succeededFuture(
-                            Answer.json(200, ClusterJson.advice(cluster, member, advice, now), request.pretty()));
+            if (advice.reason() == RestartAdvice.Reason.STALE && retries > 0) {
+                return adviseLater(request, requestedAt, retries - 1);
+            }
+            Reservation held = reservations.active(cluster.name(), now).orElse(null);
+            if (request.part() == ClusterRequest.Part.RESERVATION && advice.safe()) {
+                return reserve(request, cluster, member, advice, now);
+            }
+            // Starting a member that is down takes nothing from the holder.
+            boolean blocked = held != null
+                    && !held.member().equals(member)
+                    && advice.reason() != RestartAdvice.Reason.ALREADY_DOWN;
+            Map<String, Object> json =
+                    ClusterJson.advice(cluster, member, held != null && blocked ? advice.refusedBy(held) : advice, now);
+            if (held != null) {
+                json.put("reservation", held.fields());
+            }
+            return Future.succeededFuture(Answer.json(200, json, request.pretty()));
         });
+    }
+
+    private Future<Answer> reserve(
+            ClusterRequest request, ClusterSnapshot cluster, String member, RestartAdvice advice, Instant now) {
+        ReservationRequest wanted =
+                ReservationRequest.parse(new JsonObject(request.query().get(RESERVE)));
+        Instant until = now.plus(wanted.length()).truncatedTo(ChronoUnit.SECONDS);
+        Reservation claim = Reservation.of(cluster.state(), member, wanted.holder(), now, until);
+        return reservations
+                .reserve(claim)
+                .map(held -> {
+                    boolean granted = held.equals(claim);
+                    Map<String, Object> json =
+                            ClusterJson.advice(cluster, member, granted ? advice : advice.refusedBy(held), now);
+                    json.put("reservation", held.fields());
+                    return Answer.json(granted ? 201 : 200, json, request.pretty());
+                })
+                .recover(failure -> failure instanceof MaintenanceException known
+                        ? Future.succeededFuture(WriteRequests.refusal(known))
+                        : Future.failedFuture(failure));
     }
 
     private Future<Answer> validated(

@@ -54,7 +54,8 @@ public record WebSources(
                 more,
                 details,
                 new History(),
-                new MaintenanceManager(null, null, schedule -> Future.succeededFuture(), new SystemClock()),
+                new MaintenanceManager(
+                        null, null, cluster -> null, schedule -> Future.succeededFuture(), new SystemClock()),
                 null);
     }
 

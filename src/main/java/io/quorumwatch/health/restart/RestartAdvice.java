@@ -54,7 +54,8 @@ public record RestartAdvice(
         CERTIFICATE_EXPIRED(
                 false, "The TLS certificate of {blocking} has expired, so a restarted member may be unable to rejoin."),
         PROFILE_CONSTRAINT(false, "The profile does not allow a restart now because of {blocking}."),
-        REPAIRS_MEMBER(true, "{member} is not healthy and needs a restart to recover.");
+        REPAIRS_MEMBER(true, "{member} is not healthy and needs a restart to recover."),
+        RESERVED(false, "The restart of {blocking} is reserved.");
 
         private final boolean safe;
         private final String template;
@@ -95,6 +96,23 @@ public record RestartAdvice(
     /** The advice from scrapes and probes that started at {@code notBefore} or later; older ones give {@link Reason#STALE}. */
     public static RestartAdvice of(ClusterSnapshot cluster, String name, Instant now, Instant notBefore) {
         return new RestartCheck(cluster, name, now).advise(notBefore);
+    }
+
+    /** This advice, turned into a refusal by another caller's reservation. */
+    public RestartAdvice refusedBy(Reservation held) {
+        String text = held.holder() + " has reserved the restart of " + held.member() + " until " + held.until()
+                + ", or until it has restarted and serves.";
+        return new RestartAdvice(
+                false,
+                Reason.RESERVED,
+                voters,
+                majority,
+                remaining,
+                failureTolerance,
+                leads,
+                List.of(held.member()),
+                text,
+                List.of());
     }
 
     /** The explanation followed by the warnings, so that a client that shows only this text misses neither. */

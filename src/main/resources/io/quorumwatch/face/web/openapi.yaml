@@ -101,8 +101,8 @@ paths:
       tags: [probes]
       summary: Agent readiness
       description: |
-        Ready once the configuration is loaded and the first scrape of every cluster has completed or failed.
-        Independent of cluster health.
+        Ready once the configuration is loaded, the first scrape of every cluster has completed or failed, and a fleet agent has joined or
+        given up (at most 30 s). Independent of cluster health.
       parameters: [{$ref: "#/components/parameters/pretty"}]
       responses:
         "200": {$ref: "#/components/responses/Readiness"}
@@ -262,6 +262,72 @@ paths:
         "400": {$ref: "#/components/responses/Refusal"}
         "404": {$ref: "#/components/responses/Refusal"}
         "503": {$ref: "#/components/responses/NoOwner"}
+  /api/v1/clusters/{cluster}/reservations/{member}:
+    post:
+      tags: [clusters]
+      summary: Reserve the restart of a member if it is safe
+      description: |
+        Checks as `safe-to-restart` does. A reservation refuses other restarts in the cluster until the member has restarted and serves,
+        or until it expires. The same holder can repeat the request.
+      security: [{writeToken: []}]
+      parameters:
+        - {$ref: "#/components/parameters/cluster"}
+        - {name: member, in: path, required: true, schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [for, holder]
+              properties:
+                for: {type: string, description: A duration from 10s to 24h.}
+                holder: {type: string, maxLength: 200, description: A name that identifies the caller.}
+      responses:
+        "200":
+          description: The restart is refused, and nothing was reserved.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RestartAdvice"}
+        "201":
+          description: The restart is safe. The reservation is persisted, and every live agent has it.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RestartAdvice"}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "401": {$ref: "#/components/responses/Refusal"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "409": {$ref: "#/components/responses/Refusal"}
+        "413": {$ref: "#/components/responses/Refusal"}
+        "415": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
+    delete:
+      tags: [clusters]
+      summary: End the reservation of a member
+      description: Ends it whoever holds it. Can be repeated.
+      security: [{writeToken: []}]
+      parameters:
+        - {$ref: "#/components/parameters/cluster"}
+        - {name: member, in: path, required: true, schema: {type: string}}
+      responses:
+        "200":
+          description: The member has no reservation now.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [cluster, member, released, unconfirmed_agents]
+                properties:
+                  cluster: {type: string}
+                  member: {type: string}
+                  released: {type: boolean, description: Whether it had one.}
+                  unconfirmed_agents: {type: integer}
+        "401": {$ref: "#/components/responses/Refusal"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/history:
     get:
       tags: [clusters]
@@ -627,7 +693,7 @@ components:
             properties:
               status: {enum: [ready, not_ready, shutting_down]}
               missing: {type: array, items: {type: string}, description: Startup steps that are still pending.}
-              given_up: {type: array, items: {type: string}, description: "Targets whose first scrape failed, with the reason."}
+              given_up: {type: array, items: {type: string}, description: "Targets whose first scrape failed, and a fleet that could not be joined, with the reason."}
     NoOwner:
       description: No agent of the fleet that watches the cluster is available. Its state is unknown.
       content:
@@ -969,8 +1035,16 @@ components:
         safe: {type: boolean}
         reason:
           enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated,
-                 ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member]
+                 ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member, reserved]
         message: {type: string, description: "The reason in plain language, followed by the warnings."}
+        reservation:
+          type: object
+          description: The cluster's reservation, if it has one.
+          required: [member, holder, until]
+          properties:
+            member: {type: string}
+            holder: {type: string}
+            until: {type: string, format: date-time}
         warnings: {type: array, items: {type: string}, description: "What a safe restart still interrupts, or what must follow it."}
         blocking: {type: array, items: {type: string}, description: Conditions or members that block the restart.}
         failure_tolerance: {type: integer}

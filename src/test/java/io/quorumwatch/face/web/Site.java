@@ -17,6 +17,7 @@ import io.quorumwatch.desk.health.HealthSnapshot;
 import io.quorumwatch.desk.health.Saying;
 import io.quorumwatch.desk.health.SetClock;
 import io.quorumwatch.incident.IncidentBoard;
+import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
@@ -63,7 +64,13 @@ final class Site implements AutoCloseable {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private Site(WebConfig web, WebLimits limits, LogIntake logs, List<Routes> more, @Nullable FleetSources fleet) {
+    private Site(
+            WebConfig web,
+            WebLimits limits,
+            LogIntake logs,
+            List<Routes> more,
+            @Nullable FleetSources fleet,
+            MaintenanceManager maintenance) {
         sources = new WebSources(
                 health,
                 clusters,
@@ -73,7 +80,7 @@ final class Site implements AutoCloseable {
                 more,
                 new DetailBoard(),
                 nothing().history(),
-                nothing().maintenance(),
+                maintenance,
                 fleet);
         face = new WebFace(new WebSettings("127.0.0.1", 0, web, limits), sources, clock);
     }
@@ -98,12 +105,16 @@ final class Site implements AutoCloseable {
     }
 
     static Site open(WebConfig web, WebLimits limits, LogIntake logs, Routes... more) throws Exception {
-        return deploy(new Site(web, limits, logs, List.of(more), null));
+        return deploy(new Site(web, limits, logs, List.of(more), null, nothing().maintenance()));
     }
 
     static Site inFleet(FleetSources fleet, LogIntake logs) throws Exception {
+        return inFleet(fleet, logs, nothing().maintenance());
+    }
+
+    static Site inFleet(FleetSources fleet, LogIntake logs, MaintenanceManager maintenance) throws Exception {
         FleetLogIntake intake = new FleetLogIntake(fleet, logs, new SystemClock());
-        Site site = deploy(new Site(WebConfig.OPEN, WebLimits.DEFAULT, intake, List.of(), fleet));
+        Site site = deploy(new Site(WebConfig.OPEN, WebLimits.DEFAULT, intake, List.of(), fleet, maintenance));
         await(site.vertx.deployVerticle(intake));
         await(site.vertx.deployVerticle(new OwnerService(site.sources, fleet.transport(), site.clock)));
         return site;

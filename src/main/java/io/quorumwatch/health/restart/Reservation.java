@@ -1,0 +1,58 @@
+package io.quorumwatch.health.restart;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The exclusive right to restart one member of a cluster.
+ *
+ * @param holder a name that the caller chose
+ * @param processStart the member's start time when the reservation was made, in seconds by its own clock; null if it exports none
+ */
+public record Reservation(
+        String cluster,
+        String member,
+        String holder,
+        Instant from,
+        Instant until,
+        @Nullable Double processStart) {
+
+    /** A process's start time is computed from the host's boot time, which can shift by a second. */
+    private static final double START_TIME_JITTER_SECONDS = 1.5;
+
+    /** A reservation of a member as it runs in this state. */
+    public static Reservation of(ClusterState state, String member, String holder, Instant from, Instant until) {
+        ObservedMember observed = state.member(member);
+        double start = observed == null ? Double.NaN : observed.signals().get(Signal.START_TIME);
+        return new Reservation(
+                state.plan().watched(), member, holder, from, until, Double.isFinite(start) ? start : null);
+    }
+
+    /** Whether both cannot be held at once. The same holder may reserve the same member again. */
+    public boolean excludes(Reservation other) {
+        return cluster.equals(other.cluster) && !(member.equals(other.member) && holder.equals(other.holder));
+    }
+
+    /** Whether the member has restarted since the reservation was made, and serves. */
+    public boolean isFulfilled(ClusterState state, Instant now) {
+        ObservedMember observed = state.member(member);
+        if (observed == null || !state.serving(member, now).serves()) {
+            return false;
+        }
+        // The start time also shows a restart that happened before this agent watched the cluster.
+        Instant seenStarting = observed.lifecycle().startedAt();
+        return processStart != null
+                ? observed.signals().get(Signal.START_TIME) > processStart + START_TIME_JITTER_SECONDS
+                : seenStarting != null && seenStarting.isAfter(from);
+    }
+
+    /** The reservation under its JSON field names. */
+    public Map<String, Object> fields() {
+        return new TreeMap<>(Map.of("member", member, "holder", holder, "until", until.toString()));
+    }
+}

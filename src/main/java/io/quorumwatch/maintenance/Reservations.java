@@ -1,0 +1,245 @@
+package io.quorumwatch.maintenance;
+
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.fleet.transport.Membership;
+import io.quorumwatch.health.restart.Reservation;
+import io.quorumwatch.maintenance.MaintenanceException.Kind;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.OnContext;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/**
+ * Restart reservations. They are stored and replicated as windows, in a file and under topics of their own, so they silence nothing.
+ *
+ * <p>Two reservations that exclude each other are never both granted, even by two agents that each believe they own the cluster. An agent
+ * persists its claim, sends it to the others, and grants it only if a majority has stored it and no response contains a rival. Any two
+ * majorities share an agent, which shows the claim that it stored first to the sender of the second.
+ */
+public final class Reservations {
+
+    private static final String NAME = "reservations";
+    private static final int MAX_ENTRIES = 10_000;
+    private static final Logger logger = LoggerFactory.getLogger(Reservations.class);
+
+    /** Whether the member had a reservation, and the number of other agents that have not confirmed its end. */
+    public record Released(boolean any, int unconfirmedAgents) {}
+
+    /** Runs blocking store operations one at a time. */
+    interface Updates {
+        <T> Future<T> run(Callable<T> operation);
+    }
+
+    private final WindowStore store;
+    private final @Nullable FleetTransport transport;
+    private final Function<String, @Nullable ClusterState> states;
+    private final Updates updates;
+    private final AgentClock clock;
+    private volatile @Nullable Context context;
+    private @Nullable WindowReplicator replicator;
+
+    Reservations(
+            @Nullable Path directory,
+            @Nullable FleetTransport transport,
+            Function<String, @Nullable ClusterState> states,
+            Updates updates,
+            AgentClock clock) {
+        store = new WindowStore(directory, NAME);
+        this.transport = transport;
+        this.states = states;
+        this.updates = updates;
+        this.clock = clock;
+    }
+
+    Future<?> start(Context owner) {
+        context = owner;
+        return updates.run(() -> store.merge(WindowSet.EMPTY, clock.wall())).onSuccess(loaded -> {
+            if (transport != null) {
+                replicator = new WindowReplicator(owner.owner(), transport, NAME, store::set);
+                replicator.start(this::receive);
+            }
+        });
+    }
+
+    List<String> problems() {
+        return store.problems();
+    }
+
+    /** The cluster's reservation; of several, the one that lasts longest. May be called from any thread. */
+    public Optional<Reservation> active(String cluster, Instant now) {
+        return longest(now, reservation -> reservation.cluster().equals(cluster));
+    }
+
+    /**
+     * Returns the claim once it is granted, or else the reservation that excludes it. Fails with a {@link MaintenanceException} if neither
+     * is known. May be called from any thread.
+     */
+    public Future<Reservation> reserve(Reservation claim) {
+        Window window = Window.of(claim);
+        return OnContext.run(
+                Objects.requireNonNull(context),
+                () -> updates.run(() -> persist(window, claim))
+                        .compose(rival -> rival.isPresent() ? Future.succeededFuture(rival) : confirm(claim))
+                        .compose(
+                                rival -> rival.isPresent() ? withdraw(window).map(rival.get()) : granted(claim),
+                                failure -> withdraw(window).compose(withdrawn -> Future.failedFuture(failure))));
+    }
+
+    /** Ends the member's reservations. Can be repeated, and called from any thread. */
+    public Future<Released> release(String cluster, String member) {
+        return OnContext.run(
+                Objects.requireNonNull(context),
+                () -> end(
+                                "released",
+                                each -> each.cluster().equals(cluster)
+                                        && each.member().equals(member))
+                        .compose(any -> push().map(unconfirmed -> new Released(any, unconfirmed))));
+    }
+
+    /** Ends fulfilled reservations, drops expired ones, and retries failed writes. */
+    Future<?> sync() {
+        if (replicator != null) {
+            replicator.announce();
+        }
+        boolean idle = store.set().size() == 0 && store.problems().isEmpty();
+        return idle ? Future.succeededFuture() : end("restarted", each -> isFulfilled(each, clock.wall()));
+    }
+
+    private Optional<Reservation> persist(Window window, Reservation claim) {
+        Optional<Reservation> rival = longest(clock.wall(), claim::excludes);
+        if (rival.isPresent()) {
+            return rival;
+        }
+        if (!store.isDurable()) {
+            throw new MaintenanceException(
+                    Kind.CONFLICT, "the agent cannot persist reservations", "set agent.journal-directory");
+        }
+        requireMajority();
+        if (store.set().size() >= MAX_ENTRIES) {
+            throw notReserved("there are too many recent reservations", "retry later");
+        }
+        if (!store.merge(WindowSet.EMPTY.add(window), clock.wall())) {
+            throw notReserved(String.join("; ", store.problems()), "check agent.journal-directory and retry");
+        }
+        return Optional.empty();
+    }
+
+    private void requireMajority() {
+        Membership fleet = transport == null ? null : transport.membership();
+        if (fleet != null && (fleet.joining() || fleet.agents().size() * 2 <= fleet.expected())) {
+            throw notReserved(
+                    "only " + fleet.agents().size() + " of " + fleet.expected()
+                            + " agents are connected, and it needs a majority",
+                    "restore the fleet; GET /api/v1/fleet lists the agents");
+        }
+    }
+
+    /** Every live agent must confirm, because any of them may be the next to give advice. */
+    private Future<Optional<Reservation>> confirm(Reservation claim) {
+        if (replicator == null) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        return replicator
+                .send()
+                .compose(sent -> updates.run(() -> {
+                    for (Buffer response : sent.responses()) {
+                        boolean unused =
+                                store.merge(WindowCodec.decode(response).set(), clock.wall());
+                    }
+                    Optional<Reservation> rival = longest(clock.wall(), claim::excludes);
+                    if (rival.isEmpty() && (!sent.failed().isEmpty() || !sent.reachedMajority())) {
+                        throw notReserved(
+                                (sent.failed().isEmpty()
+                                                ? "a majority of the fleet"
+                                                : "agent " + String.join(", ", sent.failed()))
+                                        + " did not confirm it",
+                                "retry; an agent of a release without reservations must be upgraded first");
+                    }
+                    return rival;
+                }));
+    }
+
+    private Future<Reservation> granted(Reservation claim) {
+        log(claim).log("restart_reserved");
+        return Future.succeededFuture(claim);
+    }
+
+    /** A claim that cannot be withdrawn blocks restarts until it expires, which is the safe side. */
+    private Future<?> withdraw(Window window) {
+        if (!store.set().windows().containsKey(window.id())) {
+            return Future.succeededFuture();
+        }
+        return updates.run(() -> store.merge(WindowSet.EMPTY.end(window), clock.wall()))
+                .onSuccess(withdrawn -> push().onComplete(sent -> {}))
+                .otherwiseEmpty();
+    }
+
+    /** Returns whether there were any. A write that fails is reported as a problem and retried. */
+    private Future<Boolean> end(String reason, Predicate<Reservation> filter) {
+        return updates.run(() -> {
+            WindowSet ended = WindowSet.EMPTY;
+            for (Window window : store.set().windows().values()) {
+                if (!window.scope().isOver(clock.wall()) && filter.test(window.toReservation())) {
+                    ended = ended.end(window);
+                    log(window.toReservation()).addKeyValue("reason", reason).log("restart_reservation_ended");
+                }
+            }
+            boolean unused = store.merge(ended, clock.wall());
+            return ended.size() > 0;
+        });
+    }
+
+    private Future<Integer> push() {
+        return replicator == null ? Future.succeededFuture(0) : replicator.push();
+    }
+
+    private Future<Buffer> receive(Buffer encoded) {
+        return updates.run(() -> {
+            if (!store.merge(WindowCodec.decode(encoded).set(), clock.wall())) {
+                throw new IOException(String.join("; ", store.problems()));
+            }
+            return WindowCodec.encode(store.set());
+        });
+    }
+
+    private Optional<Reservation> longest(Instant now, Predicate<Reservation> filter) {
+        return store.set().windows().values().stream()
+                .filter(window -> !window.scope().isOver(now))
+                .map(Window::toReservation)
+                .filter(reservation -> filter.test(reservation) && !isFulfilled(reservation, now))
+                .max(Comparator.comparing(Reservation::until));
+    }
+
+    private boolean isFulfilled(Reservation reservation, Instant now) {
+        ClusterState state = states.apply(reservation.cluster());
+        return state != null && reservation.isFulfilled(state, now);
+    }
+
+    private static LoggingEventBuilder log(Reservation reservation) {
+        return logger.atInfo()
+                .addKeyValue("cluster_id", reservation.cluster())
+                .addKeyValue("member", reservation.member())
+                .addKeyValue("holder", reservation.holder())
+                .addKeyValue("until", reservation.until());
+    }
+
+    private static MaintenanceException notReserved(String why, String remedy) {
+        return new MaintenanceException(Kind.UNAVAILABLE, "the restart was not reserved: " + why, remedy);
+    }
+}
