@@ -29,6 +29,7 @@ final class PageRoutes implements Routes {
             "incident.js",
             "layout.js",
             "main.js",
+            "maintenance-dialog.js",
             "maintenance.js",
             "members.js",
             "overview.js",

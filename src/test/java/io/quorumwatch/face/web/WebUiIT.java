@@ -8,6 +8,7 @@ import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.HttpProbe;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The web UI in Chromium, served by a real agent that watches real etcd or the simulated cluster of the demo. */
 class WebUiIT {
 
+    private static final String TOKEN = "s3cret-token";
+
     @Test
     void followsAKilledEtcdMemberToResolutionAndAcrossAnAgentRestart(@TempDir Path journal) throws IOException {
         try (EtcdCluster etcd = EtcdCluster.start(3);
@@ -23,8 +26,10 @@ class WebUiIT {
             int victim = etcd.follower(etcd.indexOf(etcd.awaitLeader(Waiting.LIMIT)));
             String cause = "Member stopped: " + etcd.member(victim).name();
             String configuration = etcd.configuration("etcd.prod").replace("directory: none", "directory: " + journal);
+            Path token = Files.writeString(journal.resolve("write.token"), TOKEN);
             String incident;
-            try (AgentProcess agent = AgentProcess.run(configuration)) {
+            try (AgentProcess agent =
+                    AgentProcess.run(configuration.replace("http: {", "http: {write-token-file: " + token + ", "))) {
                 browser.open(agent.http().base());
                 browser.awaitText(
                         "main",
@@ -33,6 +38,9 @@ class WebUiIT {
                         etcd.member(0).metrics().toString());
                 browser.awaitText("[data-chart=database]", "Database size", "KiB");
                 browser.awaitCount(".graph .link.good", 3);
+
+                startsAndEndsMaintenance(
+                        browser, agent.http(), etcd.member(victim).name());
 
                 etcd.kill(victim);
                 browser.awaitText(".cause", cause, "Next step");
@@ -56,6 +64,7 @@ class WebUiIT {
 
                 etcd.restart(victim);
                 browser.awaitText(".timeline", "Incident resolved");
+                assertThat(browser.texts(".cause").get(0)).doesNotContain("The incident is resolved");
                 browser.leave();
                 assertThat(agent.stop()).isEqualTo(AgentProcess.TERMINATED);
             }
@@ -68,6 +77,35 @@ class WebUiIT {
                 browser.leave();
             }
         }
+    }
+
+    private static void startsAndEndsMaintenance(Browser browser, HttpProbe agent, String member) throws IOException {
+        browser.expectError("401");
+        browser.click("[name=start-maintenance]");
+        browser.type("#scope", member);
+        browser.type("#reason", "new disk");
+        browser.type("#token", TOKEN.substring(0, 3));
+        browser.click("dialog [type=submit]");
+        browser.awaitText("dialog [role=alert]", "invalid token");
+        assertThat(agent.get("/api/v1/maintenance").json().path("windows")).isEmpty();
+        browser.checkLayout("maintenance-dialog");
+
+        browser.type("#token", TOKEN.substring(3));
+        browser.click("dialog [type=submit]");
+        browser.awaitText("main .notice", "Maintenance on " + member + " in etcd.prod", "new disk");
+        browser.awaitCount("dialog", 0);
+
+        browser.click("nav [href='#/maintenance']");
+        browser.awaitCount("[name=end-maintenance]", 1);
+        browser.checkLayout("maintenance");
+        browser.click("[name=end-maintenance]");
+        browser.awaitCount("#token:invalid", 1);
+        browser.type("#token", TOKEN);
+        browser.click("dialog [type=submit]");
+        browser.awaitText("main", "No window is active or scheduled.");
+        assertThat(agent.get("/api/v1/maintenance").json().path("windows")).isEmpty();
+        assertThat(browser.storageAndUrls()).contains("api/v1/maintenance/").doesNotContain(TOKEN);
+        browser.click("nav [href='#/clusters']");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.FreePorts;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -127,6 +128,67 @@ class WebUiProxyIT {
                     browser.awaitText(".notice", "Maintenance on m2 in acme", MARKUP);
                     assertThat(browser.texts("#markup")).isEmpty();
                 });
+    }
+
+    @Test
+    void listsConditionsWorstFirstAndMembersWithWholeNamesAndServingState() throws IOException {
+        String longName = "etcd-0.etcd-headless.storage.svc.cluster.local:2379";
+        proxy.edit("/api/v1/clusters/acme", json -> {
+            ObjectNode template = (ObjectNode) json.at("/members/0");
+            ArrayNode members = json.putArray("members");
+            for (String name : List.of(longName, "127.0.0.1:35001", "m1")) {
+                members.add(template.deepCopy().put("name", name).without("serving"));
+            }
+            ((ObjectNode) members.get(0))
+                    .putObject("serving")
+                    .put("state", "not-serving")
+                    .put("reason", "cut-off")
+                    .put("since", "2026-01-01T00:00:00Z");
+            ((ObjectNode) members.get(1)).putObject("serving").put("state", "unknown");
+            ((ObjectNode) members.get(2)).put("up", true).putNull("failure");
+            ArrayNode findings = json.putArray("findings");
+            for (String key : List.of("grpc-slow warning", "wrong-url page", "quorum-lost critical")) {
+                findings.addObject()
+                        .put("condition", key.split(" ", -1)[0])
+                        .put("severity", key.split(" ", -1)[1])
+                        .put("state", "firing")
+                        .put("since", "2026-01-0" + findings.size() + "T00:00:00Z")
+                        .putNull("subject");
+            }
+        });
+        browser.open(proxy.page("#acme"));
+
+        browser.awaitText(".conditions", "Quorum lost");
+        assertThat(browser.texts(".conditions").get(0)).containsSubsequence("Quorum lost", "Wrong URL", "gRPC slow");
+        assertThat(browser.texts(".node .name")).containsExactly("127.0.0.1:35001", longName, "m1");
+        assertThat(browser.texts(".members [data-label=Serving]"))
+                .satisfiesExactly(
+                        unknown -> assertThat(unknown).contains("Unknown"),
+                        cutOff -> assertThat(cutOff).contains("Not serving", "Cut off since 2026-01-01"),
+                        absent -> assertThat(absent).isEqualTo("–"));
+
+        proxy.edit(
+                "/api/v1/clusters/acme/safe-to-restart?member=m1",
+                json -> json.removeAll()
+                        .put("safe", true)
+                        .put("message", "Quorum holds. Rounds stop.")
+                        .putArray("warnings")
+                        .add("Rounds stop."));
+        browser.click(".members button");
+        browser.awaitText(".advice .notice.warning", "Rounds stop.");
+        assertThat(browser.texts(".advice").get(0))
+                .startsWith("Yes. Quorum holds.")
+                .containsOnlyOnce("Rounds stop.");
+        browser.checkLayout("long-names");
+    }
+
+    @Test
+    void explainsHowToEnableMaintenanceWrites() {
+        browser.open(proxy.page("#/maintenance"));
+        browser.click("[name=start-maintenance]");
+
+        browser.awaitText("dialog", "Writes are disabled", "http.write-token-file");
+        assertThat(browser.texts("dialog input, [name=end-maintenance]")).isEmpty();
     }
 
     @Test

@@ -104,6 +104,13 @@ public final class Browser implements AutoCloseable {
         driver.findElement(By.cssSelector(selector)).sendKeys(text);
     }
 
+    /** The page's cookies, web storage, address and the URLs that it has requested, as one text. */
+    public String storageAndUrls() {
+        return String.valueOf(driver.executeScript("""
+                return JSON.stringify([document.cookie, localStorage, sessionStorage, location.href,
+                  performance.getEntriesByType('resource').map(each => each.name)])"""));
+    }
+
     /** Checks that the page fits a phone and a desktop without scrolling sideways, and saves both to {@code target/screenshots}. */
     public void checkLayout(String name) throws IOException {
         Path directory = Files.createDirectories(Path.of("target", "screenshots"));

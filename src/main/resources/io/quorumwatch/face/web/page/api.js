@@ -12,16 +12,17 @@ export class ApiError extends Error {
   }
 }
 
-/** @param {string} path @returns {Promise<any>} */
-export async function request(path, method = 'GET') {
+/** @param {string} path @param {string} method @param {{token?: string, body?: object}} write @returns {Promise<any>} */
+export async function request(path, method = 'GET', { token, body: json } = {}) {
   // Resolving against the origin drops credentials in the page's URL, which fetch rejects.
   const url = new URL(path, location.origin + location.pathname);
-  const response = await fetch(url, { method, signal: AbortSignal.timeout(TIMEOUT_MS) }).catch((failure) => {
+  const headers = { ...(token && { Authorization: `Bearer ${token}` }), ...(json && { 'Content-Type': 'application/json' }) };
+  const response = await fetch(url, { method, headers, body: JSON.stringify(json), signal: AbortSignal.timeout(TIMEOUT_MS) }).catch((failure) => {
     throw new Error(failure.name === 'TimeoutError' ? `no response within ${TIMEOUT_MS / 1000} s` : 'connection failed');
   });
   const body = await response.json().catch(() => null);
   if (body?.error && body.remedy) {
-    throw new ApiError(response.status, body.error);
+    throw new ApiError(response.status, method === 'GET' ? body.error : `${body.error}; ${body.remedy}`);
   }
   // A health report is valid with status 503.
   if (!body || !(response.ok || body.components)) {

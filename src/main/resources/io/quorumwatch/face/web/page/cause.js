@@ -9,6 +9,9 @@ import { badge, severityBadge, severityTone, time } from './widgets.js';
 const TIMESTAMP = /(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z)/;
 const COMMAND = /`([^`]+)`/;
 
+/** The API starts the step of a resolved incident with this, which the badge already says. */
+const RESOLVED = /^The incident is resolved\.\s*/;
+
 /** @param {{cause: string, subjects: string[]}} cause */
 export function causeTitle({ cause, subjects }) {
   const where = names(subjects, 3);
@@ -49,9 +52,10 @@ const likelihood = (cause) => (cause.cause === 'unknown' ? 'Diagnosis' : `${labe
 
 /** @param {Incident} incident @param {Cause} cause @param {number} now */
 function advice(incident, cause, now) {
-  const step = cause.next.split(COMMAND).map((part, index) => (index % 2 ? command(part) : withTimes(part, now)));
+  const next = cause.next.replace(RESOLVED, '');
+  const step = next.split(COMMAND).map((part, index) => (index % 2 ? command(part) : withTimes(part, now)));
   return html`<p>${cause.summary}</p>
-    ${cause.next ? html`<div class="next"><h3>${incident.resolved_at ? 'Last advice' : 'Next step'}</h3><p>${step}</p></div>` : nothing}`;
+    ${next ? html`<div class="next"><h3>${incident.resolved_at ? 'Follow-up' : 'Next step'}</h3><p>${step}</p></div>` : nothing}`;
 }
 
 /** @param {Cause} cause @param {number} now */

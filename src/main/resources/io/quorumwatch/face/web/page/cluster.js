@@ -1,7 +1,7 @@
 // @ts-check
 // The page of one cluster: cause and next step first, then symptoms and details.
 
-/** @import { BlindSpot, Charts, Cluster, ClusterBase, ClusterSummary, Incident, Page } from './types.js' */
+/** @import { BlindSpot, Charts, Cluster, ClusterBase, ClusterSummary, Common, Incident, Page } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { cached, clusterPath, fetchHistory, fetchIncident, nullOn, request } from './api.js';
 import { causeCard, incidentBadge } from './cause.js';
@@ -9,6 +9,7 @@ import { chartGrid } from './charts.js';
 import { blindSpots, conditions } from './conditions.js';
 import { count, duration, names } from './format.js';
 import { incidentTable } from './incident-list.js';
+import { startButton } from './maintenance-dialog.js';
 import { memberTable } from './members.js';
 import { incidentUrl } from './routes.js';
 import { strip, stripLegend, stripSummary } from './strip.js';
@@ -41,9 +42,9 @@ export async function loadDetails(summary) {
   return Promise.all([request(path).catch(nullOn(404, 503)), cached(`${path}/charts`, 4_000).catch(nullOn(404, 503))]);
 }
 
-/** @param {ClusterSummary[]} clusters @param {string} name @returns {Promise<Page>} */
-export async function clusterPage(clusters, name) {
-  const summary = clusters.find((cluster) => cluster.name === name);
+/** @param {Common} common @param {string} name @returns {Promise<Page>} */
+export async function clusterPage({ overview, maintenance }, name) {
+  const summary = overview.clusters.find((cluster) => cluster.name === name);
   if (!summary) {
     return messagePage('Cluster not found', `No cluster is named ${name}.`);
   }
@@ -57,10 +58,17 @@ export async function clusterPage(clusters, name) {
   const day = history.clusters.find((each) => each.name === name);
   const resolved = incidents.filter((each) => each.watched === name && each.resolved_at);
   const facts = [summary.profile, quorumText(summary), summary.agents.length && `Watched by ${names(summary.agents)}`];
+  const scopes = [
+    { text: `All of ${name}`, cluster: name, members: [] },
+    ...(cluster?.members ?? []).map((member) => ({ text: member.name, cluster: name, members: [member.name] })),
+  ];
   return {
     title: name,
     render: (now) => html`
-      <div class="heading"><h1>${name}</h1>${clusterBadge(summary)}<p>${facts.filter(Boolean).join(' · ')}</p></div>
+      <div class="heading">
+        <h1>${name}</h1>${clusterBadge(summary)}<p>${facts.filter(Boolean).join(' · ')}</p>
+        ${startButton(scopes, maintenance.writable)}
+      </div>
       ${incident ? causeCard(incident, now, incidentLink(incident, now)) : nothing}
       ${cluster
         ? html`<div class="pair">${topology(cluster)} ${conditions(cluster, now)}</div>`

@@ -4,7 +4,7 @@
 /** @import { BlindSpot, Cluster, Finding, Verdict } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { capitalise, groupBy, label, names } from './format.js';
-import { badge, severityBadge, table, time } from './widgets.js';
+import { badge, severityBadge, severityRank, table, time } from './widgets.js';
 
 /** Describes findings that share a summary. @param {Finding[]} findings */
 export function findingText(findings) {
@@ -14,12 +14,15 @@ export function findingText(findings) {
   return capitalise(!subjects || summary.split(' ').includes(subjects) ? summary : `${summary}: ${subjects}`);
 }
 
+/** @param {Finding} a @param {Finding} b */
+const worstFirst = (a, b) => severityRank(b.severity) - severityRank(a.severity) || a.since.localeCompare(b.since);
+
 /** @param {Cluster} cluster @param {number} now */
 export function conditions(cluster, now) {
   /** @param {Verdict['state']} state */
   const groups = (state) =>
     groupBy(
-      cluster.findings.filter((finding) => finding.state === state).sort((a, b) => a.since.localeCompare(b.since)),
+      cluster.findings.filter((finding) => finding.state === state).sort(worstFirst),
       ({ summary, severity, reason }) => [summary, severity, reason],
     );
   const active = [...groups('firing'), ...groups('pending')];
@@ -52,6 +55,8 @@ const unknownReason = (reason, terms) =>
     'member-unseen': `The ${terms.member} is down`,
     'member-hidden': `The ${terms.member} does not respond`,
     'majority-unseen': 'No majority is reachable',
+    'leader-unknown': `The ${terms.leader} is unknown`,
+    'no-signal': 'The metric is not exported',
     'no-single-leader': `No single ${terms.leader}`,
   })[reason] ?? label(reason);
 

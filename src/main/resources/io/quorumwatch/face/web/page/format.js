@@ -1,11 +1,14 @@
 // @ts-check
 // Plain-text formatting. Times are in UTC, as in the agent's logs and alerts.
 
-/** @param {string} text */
-export const capitalise = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+/** Words whose case a key loses. */
+const NAMES = new Map(['API', 'CPU', 'DB', 'DNS', 'gRPC', 'HTTP', 'HTTPS', 'ID', 'RPC', 'TLS', 'URL'].map((name) => [name.toLowerCase(), name]));
+
+/** Leaves text unchanged that starts with a name, such as `gRPC`, `etcd` or `node-1`. @param {string} text */
+export const capitalise = (text) => (/^(?!etcd\b)[a-z-]+([ ,:]|$)/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text);
 
 /** Turns a key such as `member-stopped` into words. @param {string} key */
-export const label = (key) => capitalise(key.replace(/[-_]/g, ' '));
+export const label = (key) => capitalise(key.split(/[-_]/).map((word) => NAMES.get(word) ?? word).join(' '));
 
 /** @param {number} amount @param {string} noun */
 export const count = (amount, noun) => `${amount} ${noun}${amount === 1 ? '' : 's'}`;

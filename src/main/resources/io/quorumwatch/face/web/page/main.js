@@ -40,11 +40,11 @@ function loadPage(common) {
   const { clusters } = common.overview;
   switch (section) {
     case 'clusters':
-      return id || clusters.length === 1 ? clusterPage(clusters, id || clusters[0].name) : overviewPage(clusters);
+      return id || clusters.length === 1 ? clusterPage(common, id || clusters[0].name) : overviewPage(clusters);
     case 'incidents':
       return id ? incidentPage(clusters, id) : incidentListPage();
     case 'maintenance':
-      return maintenancePage(common.maintenance.windows);
+      return maintenancePage(common);
     case 'fleet':
       return fleetPage(common.fleet);
     default:
@@ -83,6 +83,7 @@ function checkAge() {
 }
 
 addEventListener('redraw', draw);
+addEventListener('refresh', poll);
 addEventListener('hashchange', () => {
   state.page = null;
   draw();

@@ -4,6 +4,7 @@
 /** @import { Common, MaintenanceWindow, Page } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { count, duration, label, names } from './format.js';
+import { endButton, startButton } from './maintenance-dialog.js';
 import { badge, notice, table, time } from './widgets.js';
 
 const MAX_NOTICES = 2;
@@ -26,24 +27,28 @@ export function maintenanceNotices({ windows, problems }, now) {
   return [lines.length ? notice('info', lines) : nothing, problems.map((problem) => notice('warning', problem))];
 }
 
-/** @param {MaintenanceWindow[]} windows @returns {Page} */
-export const maintenancePage = (windows) => ({
-  title: 'Maintenance',
-  render: (now) => html`<div class="heading"><h1>Maintenance</h1></div>
-    <section class="card">
-      ${windows.length
-        ? table(['Scope', 'State', 'From', 'Until', 'Reason', 'Source'], windows.map((each) => row(each, now)))
-        : html`<p>No window is active or scheduled.</p>`}
-      <small>Add and end windows with <code>quorumwatch maintenance</code> or in the configuration file.</small>
-    </section>`,
-});
+/** @param {Common} common @returns {Page} */
+export function maintenancePage({ overview, maintenance: { windows, writable } }) {
+  const scopes = overview.clusters.map(({ name }) => ({ text: name, cluster: name, members: [] }));
+  return {
+    title: 'Maintenance',
+    render: (now) => html`<div class="heading"><h1>Maintenance</h1>${scopes.length ? startButton(scopes, writable) : nothing}</div>
+      <section class="card">
+        ${windows.length
+          ? table(['Scope', 'State', 'From', 'Until', 'Reason', 'Source', 'Action'], windows.map((each) => row(each, writable, now)))
+          : html`<p>No window is active or scheduled.</p>`}
+        <small>A window silences notifications. For one member, start it on the cluster's page.</small>
+      </section>`,
+  };
+}
 
-/** @param {MaintenanceWindow} entry @param {number} now */
-const row = (entry, now) => [
+/** @param {MaintenanceWindow} entry @param {boolean} writable @param {number} now */
+const row = (entry, writable, now) => [
   html`<b>${scope(entry, Infinity)}</b><small class="line">${entry.outage ? 'An outage is expected' : ''}</small>`,
   entry.state === 'active' ? badge('info', 'Active') : label(entry.state),
   entry.from ? time(entry.from, now) : '–',
   time(entry.until, now),
   html`${entry.reason ?? '–'}<small class="line">${entry.author}</small>`,
   html`${entry.source === 'api' ? 'API' : 'Configuration'}<small class="line">${entry.id}</small>`,
+  entry.source === 'api' ? endButton(entry, scope(entry, 3), writable) : html`<small>Remove it from the file</small>`,
 ];

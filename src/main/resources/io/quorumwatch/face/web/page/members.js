@@ -6,16 +6,16 @@ import { html, nothing } from './lit-html.js';
 import { clusterPath, messageOf, request } from './api.js';
 import { byName, capitalise, duration, label, quantity } from './format.js';
 import { redraw } from './routes.js';
-import { badge, table } from './widgets.js';
+import { badge, notice, table, time } from './widgets.js';
 
 /** Advice holds only for the moment it was given, so it disappears. */
 const ADVICE_SHOWN_MS = 15_000;
 
-/** @type {{cluster: string, member: string, text: string, at: number} | null} */
+/** @type {{cluster: string, member: string, content: unknown, at: number} | null} */
 let advice = null;
 
 /** @param {Cluster} cluster @param {Member} member @returns {[Tone, string]} */
-export function memberStatus(cluster, { name, up, failure, state }) {
+export function memberStatus(cluster, { name, up, failure, state, serving }) {
   if (!up) {
     return failure ? ['bad', failure === 'refused' ? 'Down' : 'Scrape failed'] : ['unknown', 'Not scraped'];
   }
@@ -24,7 +24,7 @@ export function memberStatus(cluster, { name, up, failure, state }) {
     return ['bad', text];
   }
   const firing = cluster.findings.some((finding) => finding.state === 'firing' && finding.subject === name);
-  return [firing || !['leader', 'follower', 'unknown'].includes(state) ? 'warning' : 'good', text];
+  return [firing || serving?.state === 'not-serving' || !['leader', 'follower', 'unknown'].includes(state) ? 'warning' : 'good', text];
 }
 
 /** @param {Cluster} cluster @param {number} now */
@@ -38,6 +38,7 @@ export function memberTable(cluster, now) {
   const columns = [
     ['Name', (member) => html`<b>${member.name}</b><small class="line">${member.address}</small>`],
     ['State', (member) => stateCell(cluster, member, now)],
+    ['Serving', ({ serving }) => serving && servingCell(serving, now)],
     ['Role', (member) => (severalRoles ? member.role : null)],
     [terms.index, (member) => current(member, member.signals['commit-index'])],
     ['Lag', (member) => current(member, cluster.lag[member.name]?.entries)],
@@ -62,17 +63,30 @@ function stateCell(cluster, member, now) {
     ${failure ? html`<small class="line">${label(failure)}${error && ` (${error})`}, ${lastSeen}</small>` : nothing}`;
 }
 
+/** @param {NonNullable<Member['serving']>} serving @param {number} now */
+function servingCell({ state, reason, since }, now) {
+  const status = state === 'serving' ? badge('good', 'Serving') : state === 'not-serving' ? badge('bad', 'Not serving') : badge('unknown', 'Unknown');
+  return html`${status}
+    ${reason ? html`<small class="line">${label(reason)}${since ? html` since ${time(since, now)}` : nothing}</small>` : nothing}`;
+}
+
 /** @param {string} cluster @param {string} member */
 function restartCell(cluster, member) {
   const check = async () => {
-    const text = await request(`${clusterPath(cluster)}/safe-to-restart?member=${encodeURIComponent(member)}`).then(
-      ({ safe, message }) => `${safe ? 'Yes' : 'No'}. ${message}`,
+    const content = await request(`${clusterPath(cluster)}/safe-to-restart?member=${encodeURIComponent(member)}`).then(
+      adviceText,
       (failure) => `Unknown: ${messageOf(failure)}.`,
     );
-    advice = { cluster, member, text, at: Date.now() };
+    advice = { cluster, member, content, at: Date.now() };
     redraw();
   };
   const shown = advice?.cluster === cluster && advice.member === member && Date.now() - advice.at < ADVICE_SHOWN_MS;
   return html`<button aria-label="Safe to restart? ${member}" @click=${check}>Safe to restart?</button>
-    <span class="line" role="status">${shown ? advice?.text : nothing}</span>`;
+    <div class="advice" role="status">${shown ? advice?.content : nothing}</div>`;
 }
+
+/** The message ends with the warnings, which an older agent does not send. @param {{safe: boolean, message: string, warnings?: string[]}} advice */
+const adviceText = ({ safe, message, warnings = [] }) => [
+  `${safe ? 'Yes' : 'No'}. ${message.replace(warnings.join(' '), '')}`,
+  warnings.map((warning) => notice('warning', warning)),
+];

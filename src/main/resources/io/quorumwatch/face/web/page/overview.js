@@ -9,10 +9,9 @@ import { quorumText } from './cluster.js';
 import { byName, count, duration } from './format.js';
 import { currentRoute, incidentUrl, setQuery } from './routes.js';
 import { strip, stripLegend } from './strip.js';
-import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, messagePage } from './widgets.js';
+import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, messagePage, severityRank } from './widgets.js';
 
 const MAX_ROWS = 500;
-const SEVERITIES = ['info', 'warning', 'page', 'critical'];
 
 /** Worst first. @type {{key: string, tone: Tone, text: string}[]} */
 const STATUSES = [
@@ -26,7 +25,7 @@ const STATUSES = [
 const rank = (cluster) => STATUSES.findIndex(({ tone }) => tone === clusterTone(cluster));
 
 /** @param {ClusterSummary} cluster */
-const severity = (cluster) => SEVERITIES.indexOf(cluster.incident?.severity ?? '');
+const severity = (cluster) => severityRank(cluster.incident?.severity);
 
 /** @param {ClusterSummary} cluster */
 const inMaintenance = (cluster) => cluster.maintenance.some(({ state }) => state === 'active');

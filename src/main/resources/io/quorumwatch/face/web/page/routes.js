@@ -26,6 +26,9 @@ function decode(text) {
 /** Renders the page again from the data it has. */
 export const redraw = () => dispatchEvent(new Event('redraw'));
 
+/** Loads the page's data again at once. */
+export const refresh = () => dispatchEvent(new Event('refresh'));
+
 /** Stores a filter in the address without adding a history entry. @param {string} key @param {string} value */
 export function setQuery(key, value) {
   const { section, query } = currentRoute();

@@ -6,11 +6,12 @@
 import { html, nothing, svg } from './lit-html.js';
 import { byName, names } from './format.js';
 import { memberStatus } from './members.js';
-import { NODE, columns, connect, ring } from './topology-layout.js';
+import { NODE_WIDTH, columns, connect, ring } from './topology-layout.js';
 import { SYMBOLS, notice } from './widgets.js';
 
 const MAX_NODES = 12;
-const MAX_NAME_LENGTH = 14;
+const LINE = /.{1,16}$|.{1,15}[-.:_/]|.{1,16}/gu;
+const LINE_HEIGHT = 16;
 const LINKS = { good: 'Connected', warning: 'One-sided', bad: 'Disconnected', unknown: 'Unknown' };
 
 /** @param {Cluster} cluster */
@@ -33,7 +34,8 @@ export function topology(cluster, title = 'Topology') {
 /** @param {Cluster} cluster @param {Member[]} members @param {string[][]} sides */
 function drawing(cluster, members, sides) {
   const rest = members.map(({ name }) => name).filter((name) => !sides.flat().includes(name));
-  const { width, height, nodes, boxes } = sides.length ? columns(rest.length ? [...sides, rest] : sides) : ring(rest);
+  const nodeHeight = 30 + LINE_HEIGHT * Math.max(...members.map(({ name }) => wrap(name).length));
+  const { width, height, nodes, boxes } = sides.length ? columns(rest.length ? [...sides, rest] : sides, nodeHeight) : ring(rest, nodeHeight);
   const hasLinks = Object.keys(cluster.links).length > 0;
   const links = hasLinks ? nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => link(cluster, a, b))) : [];
   const description = [
@@ -53,7 +55,7 @@ function drawing(cluster, members, sides) {
           ${tone === 'good' ? nothing : svg`<circle cx=${x} cy=${y} r="9" /><text x=${x} y=${y + 4}>${SYMBOLS[tone]}</text>`}
         </g>`,
       )}
-      ${nodes.map((position) => members.filter(({ name }) => name === position.name).map((member) => node(cluster, member, position)))}
+      ${nodes.map((position) => members.filter(({ name }) => name === position.name).map((member) => node(cluster, member, position, nodeHeight)))}
     </svg>
     <ul class="legend">
       ${hasLinks ? nothing : html`<li>No data on individual ${cluster.terms.links}</li>`}
@@ -72,26 +74,18 @@ function link({ links }, a, b) {
   return { tone, text: `${a.name} and ${b.name}: ${LINKS[tone]}`, ...connect(a, b) };
 }
 
-/** @param {Cluster} cluster @param {Member} member @param {Position} position */
-function node(cluster, member, { name, x, y }) {
+/** @param {Cluster} cluster @param {Member} member @param {Position} position @param {number} height */
+function node(cluster, member, { name, x, y }, height) {
   const [tone, text] = memberStatus(cluster, member);
+  const lines = wrap(name);
+  const top = 5 - (lines.length * LINE_HEIGHT) / 2;
   return svg`<g class="node ${tone} ${member.up ? (member.state === 'leader' ? 'leader' : '') : 'down'}" transform="translate(${x} ${y})">
     <title>${name}</title>
-    <rect x=${-NODE.width / 2} y=${-NODE.height / 2} width=${NODE.width} height=${NODE.height} rx="8" />
-    <text class="name" y="-3">${shorten(name, cluster.members)}</text>
-    <text y="14">${SYMBOLS[tone]} ${text}</text>
+    <rect x=${-NODE_WIDTH / 2} y=${-height / 2} width=${NODE_WIDTH} height=${height} rx="8" />
+    <text class="name">${lines.map((line, index) => svg`<tspan x="0" y=${top + index * LINE_HEIGHT}>${line}</tspan>`)}</text>
+    <text y=${top + lines.length * LINE_HEIGHT + 1}>${SYMBOLS[tone]} ${text}</text>
   </g>`;
 }
 
-/** Keeps the part of a long name that tells it from the others. @param {string} name @param {Member[]} members */
-function shorten(name, members) {
-  if (name.length <= MAX_NAME_LENGTH) {
-    return name;
-  }
-  let end = MAX_NAME_LENGTH - 2;
-  while (end < name.length && members.some((other) => other.name !== name && other.name.startsWith(name.slice(0, end)))) {
-    end++;
-  }
-  const start = end - MAX_NAME_LENGTH + 2;
-  return `${start ? '…' : ''}${name.slice(start, end)}${end < name.length ? '…' : ''}`;
-}
+/** Splits a name into lines that fit a node, after punctuation where there is any. @param {string} name */
+const wrap = (name) => name.match(LINE) ?? [name];

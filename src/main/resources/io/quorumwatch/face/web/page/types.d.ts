@@ -52,6 +52,8 @@ export interface Member {
   failure: string | null;
   error: string | null;
   last_seen_at: string | null;
+  /** Absent if an older agent of the fleet watches the cluster. */
+  serving?: { state: 'serving' | 'not-serving' | 'unknown'; reason?: string | null; since?: string | null };
   signals: Record<string, number | undefined>;
 }
 
@@ -160,7 +162,7 @@ export interface AgentHealth {
 export interface Common {
   overview: { status: string; generated_at: string; clusters: ClusterSummary[] };
   agent: AgentHealth;
-  maintenance: { windows: MaintenanceWindow[]; problems: string[] };
+  maintenance: { windows: MaintenanceWindow[]; writable: boolean; problems: string[] };
   fleet: Fleet;
   faults: Fault[] | null;
 }

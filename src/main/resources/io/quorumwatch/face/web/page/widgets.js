@@ -23,6 +23,9 @@ export const clusterTone = (cluster) => (cluster.stale || !(cluster.looked || cl
 /** @param {ClusterBase} cluster */
 export const clusterBadge = (cluster) => (clusterTone(cluster) === 'unknown' ? badge('unknown', 'Unknown') : statusBadge(cluster.status));
 
+/** Higher is worse. @param {string | undefined} severity */
+export const severityRank = (severity) => ['info', 'warning', 'page', 'critical'].indexOf(severity ?? '');
+
 /** @param {string} severity @returns {Tone} */
 export const severityTone = (severity) => (severity === 'info' || severity === 'warning' ? severity : 'bad');
 
