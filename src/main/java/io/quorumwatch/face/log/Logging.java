@@ -104,6 +104,8 @@ public final class Logging implements AutoCloseable {
         context.getLogger("com.hazelcast").setLevel(clustering);
         context.getLogger("io.vertx.spi.cluster").setLevel(clustering);
         context.getLogger("io.vertx.core.eventbus.impl.clustered").setLevel(clustering);
+        // Its only errors are the failures to join and to leave a cluster.
+        context.getLogger("io.vertx.core.impl.VertxImpl").setLevel(clustering);
         // vertx-micrometer-metrics registers its gauges again on every use, which Micrometer warns about.
         context.getLogger("io.micrometer.core.instrument.MeterRegistry").setLevel(Level.ERROR);
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);

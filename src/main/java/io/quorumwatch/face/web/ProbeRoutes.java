@@ -1,6 +1,5 @@
 package io.quorumwatch.face.web;
 
-import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
@@ -11,12 +10,12 @@ final class ProbeRoutes implements Routes {
     /** That this is answered at all is what it says. As it stands: what writes JSON is loaded later, and this is asked for first. */
     static final Answer ALIVE = Answer.json(200, Buffer.buffer("{\"status\":\"alive\"}"));
 
-    private final ClusterSnapshots snapshots;
+    private final WebSources sources;
     private final AgentClock clock;
     private boolean shuttingDown;
 
-    ProbeRoutes(ClusterSnapshots snapshots, AgentClock clock) {
-        this.snapshots = snapshots;
+    ProbeRoutes(WebSources sources, AgentClock clock) {
+        this.sources = sources;
         this.clock = clock;
     }
 
@@ -31,7 +30,12 @@ final class ProbeRoutes implements Routes {
         Routes.read(
                 router,
                 "/readyz",
-                request -> ProbeQuery.send(
-                        Readiness.of(snapshots, clock.wall()).answer(shuttingDown, Answer.pretty(request)), request));
+                request -> ProbeQuery.send(readiness().answer(shuttingDown, Answer.pretty(request)), request));
+    }
+
+    private Readiness readiness() {
+        Readiness local = Readiness.of(sources.clusters(), clock.wall());
+        FleetSources fleet = sources.fleet();
+        return fleet == null ? local : local.inFleet(fleet.view().get());
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.face.web;
 import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.quorumwatch.desk.health.MemberSnapshot;
+import io.quorumwatch.fleet.FleetView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,6 +44,21 @@ record Readiness(List<String> missing, List<String> givenUp) {
             }
         }
         return new Readiness(missing, givenUp);
+    }
+
+    /**
+     * Also waits for the join, so that a rollout does not stop the next agent meanwhile. The join has a time limit, after which an agent
+     * that is still alone is ready: it watches every cluster, and a rollout that changes Hazelcast's version must be able to finish.
+     */
+    Readiness inFleet(FleetView fleet) {
+        List<String> pending = new ArrayList<>(missing);
+        List<String> failed = new ArrayList<>(givenUp);
+        if (fleet.joining()) {
+            pending.add("fleet: joining");
+        } else if (fleet.agents().size() <= 1 && fleet.problem() != null) {
+            failed.add("fleet: " + fleet.problem());
+        }
+        return new Readiness(pending, failed);
     }
 
     boolean ready() {

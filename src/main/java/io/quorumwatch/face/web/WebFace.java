@@ -49,7 +49,7 @@ public final class WebFace extends VerticleBase {
         this.settings = settings;
         this.sources = sources;
         this.clock = clock;
-        probes = new ProbeRoutes(sources.clusters(), clock);
+        probes = new ProbeRoutes(sources, clock);
         sockets = new OpenSockets(settings.limits().unsentBytes(), () -> connections--);
     }
 
@@ -151,6 +151,7 @@ public final class WebFace extends VerticleBase {
     private Router router(HealthPages pages) {
         Router router = Router.router(vertx);
         Refusals.mount(router);
+        new StartupGuard(sources.health(), pages).mount(router);
         EventBridge bridge = new EventBridge(vertx, settings.limits(), sockets, sources, clock);
         routes(vertx, new HealthRoutes(pages), probes, bridge, sources, clock).forEach(routes -> routes.mount(router));
         sources.more().forEach(routes -> routes.mount(router));

@@ -106,6 +106,22 @@ class FleetRoutesVertxTest {
     }
 
     @Test
+    void isNotReadyWhileItJoinsAndThenReportsWhyItIsAlone() throws Exception {
+        a.clusters.show(new TreeMap<>());
+        assertThat(a.get("/readyz").statusCode()).isEqualTo(200);
+
+        List<FleetView.Agent> alone = view.agents().subList(0, 1);
+        view = FleetView.initial("a", 2);
+        assertThat(a.get("/readyz").statusCode()).isEqualTo(503);
+        assertThat(a.json("/readyz").getJsonArray("missing")).containsExactly("fleet: joining");
+        assertThat(a.get("/livez").statusCode()).isEqualTo(200);
+
+        view = new FleetView("a", 2, false, "refused", alone, view.clusters());
+        assertThat(a.get("/readyz").statusCode()).isEqualTo(200);
+        assertThat(a.json("/readyz").getJsonArray("given_up")).containsExactly("fleet: refused");
+    }
+
+    @Test
     void fallsBackToAnotherOwnerUnlessItIsCutOff() throws Exception {
         network.leave("a");
         assertThat(c.json(ADVICE).containsKey("safe")).isTrue();

@@ -88,7 +88,7 @@ class OpenApiTest {
             WebFace.routes(
                             vertx,
                             new HealthRoutes(new HealthPages(sources.health(), vertx.getOrCreateContext())),
-                            new ProbeRoutes(sources.clusters(), clock),
+                            new ProbeRoutes(sources, clock),
                             new EventBridge(vertx, WebLimits.DEFAULT, new OpenSockets(1, () -> {}), sources, clock),
                             sources,
                             clock)

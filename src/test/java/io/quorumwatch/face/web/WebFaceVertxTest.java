@@ -97,6 +97,24 @@ class WebFaceVertxTest {
     }
 
     @Test
+    void aClusterIsNotReadyInsteadOfUnknownWhileTheAgentStarts() throws Exception {
+        try (Site starting = Site.open()) {
+            assertThat(starting.get("/health/acme").statusCode()).isEqualTo(503);
+
+            starting.shows();
+            for (String path : List.of("/health/acme", "/health/acme/leader", "/health/acme/members/server-1")) {
+                assertThat(starting.get(path).statusCode()).as(path).isEqualTo(503);
+                assertThat(starting.json(path).getString("status")).isEqualTo("not_ready");
+            }
+            assertThat(starting.get("/health/agent").statusCode()).isEqualTo(200);
+
+            starting.watching(Concern.LEADER).says(Saying.ok());
+            assertThat(starting.get("/health/acme").statusCode()).isEqualTo(200);
+            assertThat(starting.get("/health/other").statusCode()).isEqualTo(404);
+        }
+    }
+
+    @Test
     void drillsDownToAClusterAndItsComponents() throws Exception {
         site.says(Saying.firing(Severity.PAGE));
         assertThat(site.get("/health/acme").statusCode()).isEqualTo(503);

@@ -1,5 +1,6 @@
 package io.quorumwatch.fleet.transport.hazelcast;
 
+import com.hazelcast.config.ListenerConfig;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.config.FleetConfig;
 import io.vertx.core.Future;
@@ -37,7 +38,9 @@ record FleetNode(Vertx vertx, FleetClusterManager manager, PeerDiscovery discove
             ResolvedEndpoint membership = ResolvedEndpoint.of(config.membership());
             ResolvedEndpoint eventBus = ResolvedEndpoint.of(config.eventBus());
             PeerDiscovery discovery = new PeerDiscovery(config.peers(), membership.advertise(), resolver);
-            FleetClusterManager manager = new FleetClusterManager(HazelcastSettings.create(membership, discovery));
+            JoinErrors errors = new JoinErrors();
+            FleetClusterManager manager = new FleetClusterManager(
+                    HazelcastSettings.create(membership, discovery).addListenerConfig(new ListenerConfig(errors)));
             VertxOptions options = new VertxOptions().setEventBusOptions(eventBusOptions(eventBus, config.tls()));
             if (role == Role.AGENT) {
                 manager.advertiseAgent(eventBus);
@@ -48,6 +51,7 @@ record FleetNode(Vertx vertx, FleetClusterManager manager, PeerDiscovery discove
                     .with(options)
                     .withClusterManager(manager)
                     .buildClustered()
+                    .recover(failure -> Future.failedFuture(errors.explain(failure)))
                     .map(vertx -> {
                         BusCodec.registerAll(vertx.eventBus()
                                 .serializableChecker(type -> false)

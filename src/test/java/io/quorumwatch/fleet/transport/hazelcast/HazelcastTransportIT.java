@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 class HazelcastTransportIT {
 
     private static final Buffer HELLO = Buffer.buffer("hello");
+    private static final String VERSION_OVERRIDE = "hazelcast.internal.override.version";
 
     private final Vertx vertx = Vertx.vertx();
     private final List<Integer> ports = FreePorts.takeStable(3);
@@ -133,6 +134,25 @@ class HazelcastTransportIT {
             assertThat(received).isEmpty();
         } finally {
             var unused = await(Future.join(others.stream().map(FleetNode::close).toList()));
+        }
+    }
+
+    @Test
+    void aRefusedJoinReportsTheReason() throws Exception {
+        HazelcastTransport a = start("a", 0, tls("agent", "agent"));
+        Eventually.passes(
+                "a has started",
+                Waiting.LIMIT,
+                () -> assertThat(a.membership().joining()).isFalse());
+
+        System.setProperty(VERSION_OVERRIDE, "5.99.0");
+        try {
+            HazelcastTransport newer = start("b", 1, tls("agent", "agent"));
+            awaitProblem(newer, "version 5.99.0 is not compatible with cluster version");
+            assertThat(newer.membership().problem()).startsWith("cannot join the fleet: Node could not join");
+            assertThat(newer.membership().joining()).isFalse();
+        } finally {
+            System.clearProperty(VERSION_OVERRIDE);
         }
     }
 

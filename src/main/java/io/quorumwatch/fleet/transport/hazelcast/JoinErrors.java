@@ -1,0 +1,46 @@
+package io.quorumwatch.fleet.transport.hazelcast;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceAware;
+import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.core.LifecycleListener;
+import com.hazelcast.logging.LogEvent;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.logging.Level;
+
+/**
+ * Recovers why a join failed. Hazelcast throws only "Node failed to start!" and logs the reason, such as a member's refusal of its version.
+ * It is a lifecycle listener because configured listeners are the only code that gets the instance before it joins.
+ */
+final class JoinErrors implements LifecycleListener, HazelcastInstanceAware {
+
+    private static final int MAX_ERRORS = 2;
+    private static final int MAX_LENGTH = 300;
+
+    /** A set, because each repeated join request is refused again. */
+    private final Set<String> errors = new CopyOnWriteArraySet<>();
+
+    @Override
+    public void setHazelcastInstance(HazelcastInstance instance) {
+        instance.getLoggingService().addLogListener(Level.SEVERE, this::record);
+    }
+
+    @Override
+    public void stateChanged(LifecycleEvent event) {}
+
+    /** Returns the failure, with the first errors that Hazelcast logged as its message if there are any. */
+    Throwable explain(Throwable failure) {
+        return errors.isEmpty()
+                ? failure
+                : new IllegalStateException("cannot join the fleet: " + String.join(" ", errors), failure);
+    }
+
+    private synchronized void record(LogEvent event) {
+        // The message starts with this member's address, cluster name and version, each in brackets.
+        String message = String.valueOf(event.getLogRecord().getMessage()).replaceFirst("^\\S+ \\[\\S+] \\[\\S+] ", "");
+        if (errors.size() < MAX_ERRORS) {
+            errors.add(message.substring(0, Math.min(message.length(), MAX_LENGTH)));
+        }
+    }
+}
