@@ -2,30 +2,15 @@ package io.quorumwatch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.testing.etcd.RandomFaultRun;
 import io.quorumwatch.testing.etcd.WatchedEtcd;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.BusSubscriber;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.EtcdWriter;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Health and restart advice against a client that writes to real etcd. {@code scripts/benchmark etcd-faults} runs the long version. */
+/** Restart advice against a client that writes to real etcd. {@code scripts/benchmark etcd-faults} adds faults. */
 class EtcdAvailabilityIT {
-
-    /** Draws faults with short delays: an unstarted learner, an unstarted voter and an alarm. */
-    private static final long SEED = 422;
-
-    @Test
-    void healthAgreesWithAClientUnderRandomFaults() {
-        RandomFaultRun.Result result =
-                RandomFaultRun.run(Long.getLong("quorumwatch.seed", SEED), 3, Duration.ofSeconds(2), Waiting.LIMIT);
-        assertThat(result.agreement().samples()).isPositive();
-        assertThat(result.agreement().disagreements()).isEmpty();
-        assertThat(result.unsafeRestarts()).isEmpty();
-    }
 
     @Test
     void aRollingRestartThatFollowsTheAdvicePagesNobody() {

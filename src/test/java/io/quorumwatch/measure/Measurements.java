@@ -13,7 +13,6 @@ final class Measurements {
 
     private static final List<Measure> ALL = List.of(
             new DetectionMeasure(),
-            new EtcdFaultsMeasure(),
             new HealthyMeasure(),
             new PrometheusMeasure("prometheus", clusters -> ManyTargets.start(clusters, 0)),
             new PrometheusMeasure("prometheus-small", ManyTargets::startSmall),

@@ -1,4 +1,4 @@
-/** Fault injection on real etcd, shared by the integration tests and the benchmark. */
+/** Real etcd with an agent and API faults, for the integration tests. */
 @NullMarked
 package io.quorumwatch.testing.etcd;
 

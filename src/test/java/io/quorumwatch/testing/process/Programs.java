@@ -33,7 +33,7 @@ public final class Programs {
 
     /** The commands that users start. */
     public static Path scripts() {
-        return Path.of("scripts").toAbsolutePath();
+        return Path.of(System.getProperty("quorumwatch.scripts", "scripts")).toAbsolutePath();
     }
 
     /** The packaged agent. */

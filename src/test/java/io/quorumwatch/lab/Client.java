@@ -1,0 +1,65 @@
+package io.quorumwatch.lab;
+
+import io.quorumwatch.lab.score.Truth.Write;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** The ground truth: starts a write through each member every second, whether or not the previous one has ended. */
+final class Client implements AutoCloseable {
+
+    private final Map<String, Queue<Write>> writes = new TreeMap<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Undo schedule;
+
+    Client(Cluster cluster) {
+        List<Host> members = cluster.testbed().hosts();
+        members.forEach(member -> writes.put(member.name(), new ConcurrentLinkedQueue<>()));
+        schedule = Time.repeat(
+                Duration.ofSeconds(1), () -> members.forEach(member -> threads.execute(() -> write(cluster, member))));
+    }
+
+    private void write(Cluster cluster, Host member) {
+        long sentAt = Time.now();
+        boolean ok = cluster.write(member, 1);
+        writes.get(member.name()).add(new Write(ok ? Time.now() : sentAt, ok));
+    }
+
+    /** Whether a write through the member was confirmed after this time. */
+    boolean succeededSince(Host member, long since) {
+        return writes.get(member.name()).stream().anyMatch(write -> write.ok() && write.at() > since);
+    }
+
+    /** Whether every member has confirmed writes and failed none for this long. */
+    boolean servedFor(Duration duration) {
+        long since = Time.now() - duration.toMillis();
+        return writes.values().stream()
+                .allMatch(member -> member.stream().anyMatch(write -> write.ok() && write.at() > since)
+                        && member.stream().noneMatch(write -> !write.ok() && write.at() > since));
+    }
+
+    Map<String, List<Write>> writes() {
+        Map<String, List<Write>> sorted = new TreeMap<>();
+        writes.forEach((member, results) -> sorted.put(
+                member,
+                results.stream().sorted(Comparator.comparingLong(Write::at)).toList()));
+        return sorted;
+    }
+
+    /** Waits for the writes in flight. */
+    @Override
+    public void close() {
+        schedule.close();
+        threads.shutdown();
+        Time.require("the last writes end", Duration.ofSeconds(30), threads::isTerminated);
+    }
+}

@@ -1,0 +1,191 @@
+package io.quorumwatch.lab;
+
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.face.log.Logging;
+import io.quorumwatch.lab.etcd.Etcd;
+import io.quorumwatch.lab.score.Report;
+import io.quorumwatch.lab.score.Score;
+import io.quorumwatch.lab.testbed.Commands;
+import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Time;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The command line of the fault lab. */
+@Command(
+        name = "scripts/benchmark etcd-faults",
+        description = "Inject seeded faults into real clusters and score the agent against a writing client.",
+        showDefaultValues = true,
+        sortOptions = false,
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {"0:Every target was met", "1:A target was missed, or a trial failed", "2:Invalid arguments"})
+final class Lab implements Callable<Integer> {
+
+    /** Clusters that start at the same moment compete for CPU and hold needless elections. */
+    private static final Duration STAGGER = Duration.ofSeconds(4);
+
+    @Option(names = "--seed", description = "Chooses the faults, cluster sizes, members and restarts")
+    private long seed = 1;
+
+    @Option(
+            names = "--faults",
+            paramLabel = "N",
+            description = "Number of trials; default: 60, or one per kind with --kinds")
+    private @Nullable Integer count;
+
+    @Option(names = "--kinds", split = ",", paramLabel = "KIND", description = "Only these kinds; A+B is a pair")
+    private @Nullable List<String> kinds;
+
+    @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
+    private int parallel = 8;
+
+    @Option(names = "--server", paramLabel = "FILE", description = "The etcd program")
+    private Path server = Path.of(System.getProperty("quorumwatch.etcd", "etcd"));
+
+    @Option(
+            names = "--to",
+            paramLabel = "DIR",
+            description = "A new directory for the results; default: target/lab/TIME")
+    private @Nullable Path output;
+
+    @Option(
+            names = "--replay",
+            paramLabel = "DIR",
+            description = "Score the current rules on the recordings of a run or trial")
+    private @Nullable Path replayed;
+
+    @Option(names = "--score", paramLabel = "DIR", description = "Score the stored responses of the live agent again")
+    private @Nullable Path stored;
+
+    @Option(names = "--timelines", description = "Also print the timeline of each trial")
+    private boolean timelines;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help")
+    @SuppressWarnings("UnusedVariable") // read by picocli
+    private boolean help;
+
+    private final List<String> failures = new CopyOnWriteArrayList<>();
+
+    public static void main(String[] arguments) {
+        Locale.setDefault(Locale.ROOT);
+        Logging.warningsOnly();
+        System.exit(new CommandLine(new Lab()).execute(arguments));
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        SystemUnderTest system = new Etcd(server);
+        Path directory = replayed != null ? replayed : stored;
+        List<Plan> plans = List.of();
+        try {
+            if (directory == null) {
+                plans = plans(system);
+            } else {
+                require(replayed == null || stored == null, "--replay and --score exclude each other");
+                require(
+                        Files.isDirectory(directory)
+                                && !TrialFiles.find(directory).isEmpty(),
+                        "no trials in " + directory);
+            }
+        } catch (IllegalArgumentException invalid) {
+            System.err.println(invalid.getMessage());
+            return 2;
+        }
+        String heading = "";
+        if (directory == null) {
+            directory = output != null ? output : Path.of("target", "lab", Long.toString(Time.now() / 1000));
+            heading = run(system, plans, directory.toAbsolutePath());
+        }
+        List<Score> scores = TrialFiles.find(directory).parallelStream()
+                .map(trial -> TrialFiles.score(trial, system, replayed != null))
+                .toList();
+        if (timelines) {
+            scores.forEach(score -> System.out.println(Report.timeline(score)));
+        }
+        Report report = new Report(scores);
+        String text = heading + report.markdown() + "\n" + String.join("", failures);
+        System.out.print(text);
+        if (!plans.isEmpty()) {
+            Files.writeString(directory.resolve("report.md"), text);
+        }
+        return report.meetsTargets() && failures.isEmpty() ? 0 : 1;
+    }
+
+    private List<Plan> plans(SystemUnderTest system) {
+        int trials = count != null ? count : kinds == null ? 60 : kinds.size();
+        require(trials >= 1 && trials <= Testbed.MAX_CLUSTERS, "--faults must be from 1 to " + Testbed.MAX_CLUSTERS);
+        require(parallel >= 1, "--parallel must be at least 1");
+        require(
+                output == null || !Files.exists(output),
+                output + " already exists; choose another directory with --to");
+        return Plan.draw(system.faults(), kinds == null ? List.of() : kinds, trials, seed);
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
+    }
+
+    /** Returns a description of the run. */
+    private String run(SystemUnderTest system, List<Plan> plans, Path directory) throws IOException {
+        Testbed.prepare();
+        String version =
+                Commands.output("'%s' --version", server).lines().findFirst().orElse("");
+        Files.createDirectories(directory);
+        long startedAt = Time.now();
+        Vertx vertx = Vertx.vertx();
+        ExecutorService threads = Executors.newFixedThreadPool(parallel);
+        try (LiveAgent agent = new LiveAgent(directory.resolve("agent.log"))) {
+            List<CompletableFuture<Void>> trials = new ArrayList<>();
+            for (Plan plan : plans) {
+                trials.add(CompletableFuture.runAsync(
+                        () -> runTrial(plan, system, agent, vertx, directory.resolve(plan.name())), threads));
+                if (trials.size() < Math.min(parallel, plans.size())) {
+                    boolean unused = Time.await(Duration.ofMinutes(2), () -> agent.hasStarted() || !failures.isEmpty());
+                    Time.sleep(STAGGER);
+                }
+            }
+            trials.forEach(CompletableFuture::join);
+        } finally {
+            threads.shutdown();
+            vertx.close().await();
+        }
+        return "%s, seed %d, %d clusters at a time, %d s, results in %s\n\n"
+                .formatted(version, seed, parallel, (Time.now() - startedAt) / 1000, directory);
+    }
+
+    /** A trial that cannot be carried out is reported, and the run continues. */
+    private void runTrial(Plan plan, SystemUnderTest system, LiveAgent agent, Vertx vertx, Path directory) {
+        try {
+            Trial.run(plan, system, agent, vertx, directory);
+            Score score = TrialFiles.score(directory, system, false);
+            Files.writeString(directory.resolve("timeline.txt"), Report.timeline(score));
+            System.err.printf(
+                    "%s: %s, %d misses%n",
+                    plan.name(), score.cause(), score.misses().size());
+        } catch (IOException | InvalidConfigException | RuntimeException | AssertionError e) {
+            System.err.print(plan.name() + " failed: ");
+            e.printStackTrace();
+            failures.add("\n" + plan.name() + " failed and is not scored: " + e + "\n");
+        }
+    }
+}

@@ -1,0 +1,211 @@
+package io.quorumwatch.lab;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import io.quorumwatch.lab.score.Observed;
+import io.quorumwatch.lab.score.Observed.Advice;
+import io.quorumwatch.lab.score.Observed.IncidentChange;
+import io.quorumwatch.lab.score.Observed.Status;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.HttpProbe.Answer;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** One packaged agent with default settings and a webhook receiver. Clusters are added and removed by reloading its configuration. */
+final class LiveAgent implements AutoCloseable {
+
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    private final Map<String, Watch> watches = new ConcurrentHashMap<>();
+    private final HttpServer webhook;
+    private final Path log;
+    private volatile @Nullable AgentProcess agent;
+    private Undo polling = Undo.NOTHING;
+
+    LiveAgent(Path log) throws IOException {
+        this.log = log;
+        webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        webhook.createContext("/", exchange -> {
+            Buffer body = Buffer.buffer(exchange.getRequestBody().readAllBytes());
+            Watch watch = watches.get(body.toJsonObject().getString("watched", ""));
+            if (watch != null) {
+                watch.notifications.incrementAndGet();
+            }
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        webhook.start();
+    }
+
+    /** Adds a cluster, given as its entry in the configuration. The first one starts the agent. */
+    synchronized Watch watch(String cluster, List<String> members, String entry) {
+        Watch watch = new Watch(cluster, members, entry);
+        watches.put(cluster, watch);
+        if (agent == null) {
+            // The optimising compiler would take a CPU from the clusters for minutes.
+            agent = AgentProcess.run(configuration(), "-XX:TieredStopAtLevel=1");
+            polling = Time.repeat(POLL, this::pollAll);
+        } else {
+            reload();
+        }
+        Time.require(
+                "the agent watches " + cluster,
+                Duration.ofMinutes(1),
+                () -> get("/health/" + cluster).status() != 404);
+        watch.polling = Time.repeat(POLL, watch::poll);
+        return watch;
+    }
+
+    boolean hasStarted() {
+        return agent != null;
+    }
+
+    private synchronized void remove(String cluster) {
+        watches.remove(cluster);
+        // A configuration needs a cluster, so the last one stays until the next is added.
+        if (!watches.isEmpty()) {
+            reload();
+        }
+    }
+
+    private void reload() {
+        Path next = agent.files().write("next.yaml", configuration());
+        try {
+            Files.move(next, next.resolveSibling("quorumwatch.yaml"), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        agent.process().signal("HUP");
+    }
+
+    private String configuration() {
+        return "notify: {webhooks: ['http://127.0.0.1:%d/']}\nclusters:\n%s"
+                .formatted(
+                        webhook.getAddress().getPort(),
+                        watches.values().stream().map(watch -> watch.entry).collect(Collectors.joining()));
+    }
+
+    private Answer get(String path) {
+        return agent.http().get(path);
+    }
+
+    private void pollAll() {
+        boolean lagging =
+                get("/health/agent/lag").json().findValuesAsText("reason").contains("lagging");
+        List<JsonNode> incidents = new ArrayList<>();
+        get("/api/v1/incidents").json().path("incidents").forEach(incident -> incidents.add(0, incident));
+        watches.values().forEach(watch -> watch.update(lagging, incidents));
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        try {
+            polling.close();
+        } finally {
+            if (agent != null) {
+                Files.write(log, agent.process().output());
+                agent.close();
+            }
+            webhook.stop(0);
+        }
+    }
+
+    /** Collects what the agent reports about one cluster. */
+    final class Watch implements AutoCloseable {
+
+        private final String cluster;
+        private final String entry;
+        private final List<Status> health = new ArrayList<>();
+        private final Map<String, List<Status>> members = new TreeMap<>();
+        private final List<IncidentChange> incidents = new ArrayList<>();
+        private final List<Advice> advice = new ArrayList<>();
+        private final AtomicInteger notifications = new AtomicInteger();
+        private int lagging;
+        private Undo polling = Undo.NOTHING;
+
+        private Watch(String cluster, List<String> members, String entry) {
+            this.cluster = cluster;
+            this.entry = entry;
+            members.forEach(member -> this.members.put(member, new ArrayList<>()));
+        }
+
+        private void poll() {
+            sample("/health/" + cluster, health);
+            members.forEach((member, changes) -> sample("/health/" + cluster + "/members/" + member, changes));
+        }
+
+        private void sample(String path, List<Status> changes) {
+            Answer response = get(path);
+            JsonNode body = response.json();
+            List<String> reasons = body.findValues("reason").stream()
+                    .filter(JsonNode::isTextual)
+                    .map(JsonNode::asText)
+                    .toList();
+            Status status = new Status(
+                    Time.now(), response.status(), (body.path("status").asText() + " " + reasons).strip());
+            synchronized (this) {
+                status.appendTo(changes);
+            }
+        }
+
+        private synchronized void update(boolean isLagging, List<JsonNode> all) {
+            lagging += isLagging ? 1 : 0;
+            all.stream()
+                    .filter(incident -> incident.path("watched").asText().equals(cluster))
+                    .forEach(incident -> IncidentChange.of(Time.now(), incident).appendTo(incidents));
+        }
+
+        synchronized boolean isServing() {
+            return !health.isEmpty() && health.get(health.size() - 1).code() == 200;
+        }
+
+        boolean approvesRestart(String member) {
+            JsonNode response = get("/api/v1/clusters/" + cluster + "/safe-to-restart?member=" + member)
+                    .json();
+            boolean safe = response.path("safe").asBoolean();
+            synchronized (this) {
+                advice.add(new Advice(
+                        Time.now(), member, safe, response.path("reason").asText()));
+            }
+            return safe;
+        }
+
+        synchronized Observed observed() {
+            Map<String, List<Status>> readiness = new TreeMap<>();
+            members.forEach((member, changes) -> readiness.put(member, List.copyOf(changes)));
+            return new Observed(
+                    List.copyOf(health),
+                    readiness,
+                    List.copyOf(incidents),
+                    List.copyOf(advice),
+                    notifications.get(),
+                    lagging);
+        }
+
+        @Override
+        public void close() {
+            try {
+                polling.close();
+            } finally {
+                remove(cluster);
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.quorumwatch.lab;
+
+import io.quorumwatch.lab.Fault.Target;
+import io.quorumwatch.lab.Fault.Trait;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+
+/**
+ * One trial, as drawn from the seed.
+ *
+ * @param number unique in the run, from 1
+ * @param seed chooses the members
+ */
+record Plan(int number, List<Fault> faults, int size, RestartTime restart, long seed) {
+
+    /** When the lab asks for restart advice and follows an approval. */
+    enum RestartTime {
+        NEVER,
+        DURING,
+        AFTER
+    }
+
+    /**
+     * Draws shuffled rounds of the kinds, or of all kinds if none is given. From the second round of all kinds on, a fault that can be
+     * paired gets a second one on a follower. A kind such as {@code a+b} is a fixed pair.
+     */
+    static List<Plan> draw(List<Fault> known, List<String> kinds, int count, long seed) {
+        Random random = new Random(seed);
+        List<List<Fault>> round = kinds.isEmpty()
+                ? known.stream().map(List::of).collect(Collectors.toList())
+                : kinds.stream().map(kind -> parse(kind, known)).collect(Collectors.toList());
+        List<Plan> plans = new ArrayList<>();
+        for (int index = 0; index < count; index++) {
+            if (index % round.size() == 0) {
+                Collections.shuffle(round, random);
+            }
+            List<Fault> faults = round.get(index % round.size());
+            Fault first = faults.get(0);
+            if (kinds.isEmpty() && index >= round.size() && first.is(Trait.PAIRS)) {
+                List<Fault> partners =
+                        known.stream().filter(second -> pairs(first, second)).toList();
+                faults = List.of(first, partners.get(random.nextInt(partners.size())));
+            }
+            int size = random.nextInt(faults.size() == 1 ? 5 : 2) == 0 ? 5 : 3;
+            RestartTime restart = RestartTime.values()[random.nextInt(RestartTime.values().length)];
+            plans.add(new Plan(index + 1, faults, size, restart, random.nextLong()));
+        }
+        return plans;
+    }
+
+    /** The name of the cluster and of the trial's directory. */
+    String name() {
+        return "%03d-%s".formatted(number, faults.stream().map(Fault::kind).collect(Collectors.joining(".")));
+    }
+
+    boolean has(Trait trait) {
+        return faults.stream().anyMatch(fault -> fault.is(trait));
+    }
+
+    private static boolean pairs(Fault first, Fault second) {
+        return first.is(Trait.PAIRS) && second.is(Trait.PAIRS) && second.target() == Target.FOLLOWER;
+    }
+
+    private static List<Fault> parse(String text, List<Fault> known) {
+        List<Fault> faults = Arrays.stream(text.split("\\+", -1))
+                .map(kind -> known.stream()
+                        .filter(fault -> fault.kind().equals(kind))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("unknown kind '" + kind + "'; available: "
+                                + known.stream().map(Fault::kind).collect(Collectors.joining(", ")))))
+                .toList();
+        if (faults.size() > 2 || (faults.size() == 2 && !pairs(faults.get(0), faults.get(1)))) {
+            throw new IllegalArgumentException(
+                    "cannot combine " + text + ": a pair is two faults of one member each, the second of a follower");
+        }
+        return faults;
+    }
+}

@@ -1,0 +1,191 @@
+package io.quorumwatch.lab;
+
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.lab.Fault.Trait;
+import io.quorumwatch.lab.Plan.RestartTime;
+import io.quorumwatch.lab.score.Observed;
+import io.quorumwatch.lab.score.Truth;
+import io.quorumwatch.lab.score.Truth.Injected;
+import io.quorumwatch.lab.score.Truth.Restart;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import io.quorumwatch.testing.TestClusters;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+
+/** Runs one plan on a fresh cluster: baseline, fault, repair and recovery. */
+final class Trial {
+
+    /** Long enough for the agent's second probe. */
+    private static final Duration BASELINE = Duration.ofSeconds(11);
+
+    /** A little longer than the delays that the scorer allows a member and a cluster. */
+    private static final Duration MEMBER_RECOVERY = Duration.ofSeconds(20);
+
+    private static final Duration CLUSTER_RECOVERY = Duration.ofSeconds(35);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+    /** The command {@code safe-to-restart --wait} asks at this interval. */
+    private static final Duration ADVICE_INTERVAL = Duration.ofSeconds(2);
+
+    private final Plan plan;
+    private final Cluster cluster;
+    private final Client client;
+    private final LiveAgent.Watch agent;
+    private final Random random;
+    private final List<Host> targeted = new ArrayList<>();
+    private final List<Restart> restarts = new ArrayList<>();
+
+    private Trial(Plan plan, Cluster cluster, Client client, LiveAgent.Watch agent) {
+        this.plan = plan;
+        this.cluster = cluster;
+        this.client = client;
+        this.agent = agent;
+        random = new Random(plan.seed());
+    }
+
+    /** Leaves the recording, the ground truth, the agent's responses and the members' logs in the directory. */
+    static void run(Plan plan, SystemUnderTest system, LiveAgent agent, Vertx vertx, Path directory)
+            throws IOException, InvalidConfigException {
+        // Logs beside the recording would be replayed, although the agent does not read them.
+        Path logs = Files.createDirectories(directory.resolve("logs"));
+        Truth truth;
+        Observed observed;
+        try (Testbed testbed = new Testbed(plan.number(), plan.size(), logs)) {
+            Cluster cluster = system.create(testbed, plan.faults());
+            List<Host> hosts = testbed.hosts();
+            hosts.forEach(cluster::start);
+            Time.require(
+                    "the cluster has formed", TIMEOUT, () -> hosts.stream().allMatch(host -> cluster.write(host, 1)));
+            String entry = "- {name: %s, profile: %s, members: [%s]}\n"
+                    .formatted(
+                            plan.name(),
+                            system.name(),
+                            hosts.stream().map(cluster::configuration).collect(Collectors.joining(", ")));
+            ClusterConfig config = ConfigLoader.parse(
+                            "clusters:\n" + entry, directory.resolve("lab.yaml"), TestClusters.VOCABULARY)
+                    .clusters()
+                    .get(0);
+            try (LiveAgent.Watch watch = agent.watch(plan.name(), names(hosts), entry);
+                    TrialRecorder unused = new TrialRecorder(vertx, config, directory, system::isRecorded);
+                    Client client = new Client(cluster)) {
+                truth = new Trial(plan, cluster, client, watch).play();
+                observed = watch.observed();
+            }
+        }
+        TrialFiles.write(directory, truth, observed);
+    }
+
+    private Truth play() {
+        Time.sleep(BASELINE);
+        Time.require("the cluster is healthy", TIMEOUT, () -> agent.isServing() && client.servedFor(BASELINE));
+        Host leader = cluster.leader().orElseThrow(() -> new IllegalStateException("the cluster has no leader"));
+        List<Host> followers = new ArrayList<>(cluster.testbed().others(List.of(leader)));
+        Collections.shuffle(followers, random);
+
+        long injectedAt = Time.now();
+        List<Injected> injected = new ArrayList<>();
+        List<Undo> repairs = new ArrayList<>();
+        long diagnosisUntil;
+        Duration duration = plan.faults().stream()
+                .map(Fault::duration)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        try (Undo unused = Undo.all(repairs)) {
+            for (Fault fault : plan.faults()) {
+                followers.removeAll(targeted);
+                List<Host> targets = targets(fault, leader, followers);
+                repairs.add(fault.injector().inject(cluster, targets));
+                targeted.addAll(targets);
+                injected.add(new Injected(fault.kind(), names(targets)));
+            }
+            // Asking for advice makes the agent probe, so the lab does not ask while the diagnosis is scored.
+            Time.sleep(duration);
+            diagnosisUntil = Time.now();
+            if (plan.restart() == RestartTime.DURING) {
+                restartOnceApproved(Duration.ofSeconds(plan.has(Trait.INTERMITTENT) ? 24 : 6));
+            }
+        }
+        long repairedAt = Time.now();
+        if (plan.restart() == RestartTime.AFTER) {
+            restartOnceApproved(Duration.ofSeconds(30));
+        }
+        awaitRecovery();
+        long diagnosisFrom = plan.has(Trait.BRIEF) ? injectedAt : diagnosisUntil - duration.toMillis() / 3;
+        return new Truth(
+                plan.name(),
+                injected,
+                injectedAt,
+                diagnosisFrom,
+                diagnosisUntil,
+                repairedAt,
+                Time.now(),
+                restarts,
+                client.writes());
+    }
+
+    private List<Host> targets(Fault fault, Host leader, List<Host> followers) {
+        List<Host> leaderFirst = new ArrayList<>(followers);
+        leaderFirst.add(0, leader);
+        int majority = plan.size() / 2 + 1;
+        return List.copyOf(
+                switch (fault.target()) {
+                    case FOLLOWER -> followers.subList(0, 1);
+                    case LEADER -> leaderFirst.subList(0, 1);
+                    case LEADER_AND_FOLLOWER -> leaderFirst.subList(0, 2);
+                    case MAJORITY -> leaderFirst.subList(0, majority);
+                    case FOLLOWER_MAJORITY -> followers.subList(0, majority);
+                    case ALL -> leaderFirst;
+                });
+    }
+
+    /** Restarts a member at the first approval, as a rolling-restart script would. One that the fault spared is the most needed. */
+    private void restartOnceApproved(Duration patience) {
+        List<Host> spared = cluster.testbed().others(targeted);
+        List<Host> candidates = spared.isEmpty() ? cluster.testbed().hosts() : spared;
+        Host member = candidates.get(random.nextInt(candidates.size()));
+        long deadline = Time.now() + patience.toMillis();
+        while (member.isRunning() && Time.now() < deadline) {
+            if (agent.approvesRestart(member.name())) {
+                restart(member);
+                return;
+            }
+            Time.sleep(ADVICE_INTERVAL);
+        }
+    }
+
+    private void restart(Host member) {
+        long stoppedAt = Time.now();
+        boolean served = client.succeededSince(member, stoppedAt - ADVICE_INTERVAL.toMillis());
+        member.kill();
+        Time.sleep(Duration.ofSeconds(plan.has(Trait.INTERMITTENT) ? 24 : 10));
+        long startedAt = Time.now();
+        cluster.start(member);
+        boolean rejoined =
+                !served || Time.await(Duration.ofSeconds(30), () -> client.succeededSince(member, startedAt));
+        restarts.add(new Restart(member.name(), stoppedAt, startedAt, rejoined));
+    }
+
+    /** A cluster that does not recover in time is scored as it is. */
+    private void awaitRecovery() {
+        boolean unused =
+                Time.await(TIMEOUT, () -> client.servedFor(agent.isServing() ? MEMBER_RECOVERY : CLUSTER_RECOVERY));
+    }
+
+    private static List<String> names(List<Host> hosts) {
+        return hosts.stream().map(Host::name).toList();
+    }
+}

@@ -1,0 +1,51 @@
+package io.quorumwatch.lab;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.lab.score.Observed;
+import io.quorumwatch.lab.score.Replayed;
+import io.quorumwatch.lab.score.Score;
+import io.quorumwatch.lab.score.Scorer;
+import io.quorumwatch.lab.score.Truth;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Stores and scores the directories of trials. */
+final class TrialFiles {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private TrialFiles() {}
+
+    /** The ground truth is written last, and marks the trial as complete. */
+    static void write(Path trial, Truth truth, Observed observed) throws IOException {
+        JSON.writeValue(trial.resolve(Observed.FILE).toFile(), observed);
+        JSON.writeValue(trial.resolve(Truth.FILE).toFile(), truth);
+    }
+
+    /** The complete trials of a run, or the directory itself if it is one. */
+    static List<Path> find(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory, 2)) {
+            return files.filter(file -> file.endsWith(Truth.FILE))
+                    .map(Path::getParent)
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** Scores what the live agent reported, or what the current rules make of the recording. */
+    static Score score(Path trial, SystemUnderTest system, boolean replay) {
+        try {
+            Truth truth = JSON.readValue(trial.resolve(Truth.FILE).toFile(), Truth.class);
+            Observed observed = replay
+                    ? Replayed.observe(trial, truth)
+                    : JSON.readValue(trial.resolve(Observed.FILE).toFile(), Observed.class);
+            return Scorer.score(truth, observed, system::acceptedCauses);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

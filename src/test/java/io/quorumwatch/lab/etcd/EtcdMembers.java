@@ -1,0 +1,166 @@
+package io.quorumwatch.lab.etcd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.PeerCertificates;
+import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.testing.CanIgnoreReturnValue;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** An etcd cluster with default timeouts, reached through its JSON gateway. */
+final class EtcdMembers implements Cluster {
+
+    static final int CLIENT_PORT = 2379;
+
+    /** Low enough for the lab to exhaust a client listener. */
+    static final int MAX_OPEN_FILES = 400;
+
+    private static final int PEER_PORT = 2380;
+    private static final int TIMEOUT_MILLIS = 5000;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path program;
+    private final Testbed testbed;
+    private final List<String> flags;
+    private final @Nullable PeerCertificates certificates;
+
+    EtcdMembers(Path program, Testbed testbed, List<String> flags, boolean peerTls) {
+        this.program = program;
+        this.testbed = testbed;
+        this.flags = flags;
+        certificates = peerTls ? new PeerCertificates(testbed) : null;
+    }
+
+    @Override
+    public Testbed testbed() {
+        return testbed;
+    }
+
+    @Override
+    public int peerPort() {
+        return PEER_PORT;
+    }
+
+    PeerCertificates certificates() {
+        return Objects.requireNonNull(certificates);
+    }
+
+    @Override
+    public void start(Host member) {
+        start(member, List.of());
+    }
+
+    /** Later flags override earlier ones. */
+    void start(Host member, List<String> overrides) {
+        String clients = "http://" + member.address() + ":" + CLIENT_PORT;
+        List<String> command = new ArrayList<>(List.of(
+                "prlimit",
+                "--nofile=" + MAX_OPEN_FILES,
+                program.toString(),
+                "--name=" + member.name(),
+                "--data-dir=" + member.disk().resolve("etcd"),
+                "--listen-client-urls=" + clients,
+                "--advertise-client-urls=" + clients,
+                "--listen-peer-urls=" + peerUrl(member),
+                "--initial-advertise-peer-urls=" + peerUrl(member),
+                "--initial-cluster="
+                        + testbed.hosts().stream()
+                                .map(host -> host.name() + "=" + peerUrl(host))
+                                .collect(Collectors.joining(","))));
+        if (certificates != null) {
+            command.addAll(List.of(
+                    "--peer-client-cert-auth",
+                    "--peer-trusted-ca-file=" + certificates.authority(),
+                    "--peer-cert-file=" + certificates.certificate(member),
+                    "--peer-key-file=" + certificates.key(member)));
+        }
+        command.addAll(flags);
+        command.addAll(overrides);
+        member.start(command);
+    }
+
+    /** Whether the leader discards log entries soon after a snapshot. */
+    boolean keepsFewEntries() {
+        return flags.stream().anyMatch(flag -> flag.contains("snapshot-catchup-entries"));
+    }
+
+    String peerUrl(Host member) {
+        return (certificates == null ? "http://" : "https://") + member.address() + ":" + PEER_PORT;
+    }
+
+    @Override
+    public boolean write(Host member, int bytes) {
+        String value = Base64.getEncoder().encodeToString(new byte[bytes]);
+        return post(member, "/v3/kv/put", "{\"key\":\"aw==\",\"value\":\"" + value + "\"}")
+                .isPresent();
+    }
+
+    @Override
+    public Optional<Host> leader() {
+        return testbed.hosts().stream()
+                .filter(host -> post(host, "/v3/maintenance/status", "{}")
+                        .filter(status -> status.path("leader").equals(status.at("/header/member_id")))
+                        .isPresent())
+                .findFirst();
+    }
+
+    @Override
+    public String configuration(Host member) {
+        return "{name: %s, metrics: 'http://%s:%d/metrics'}".formatted(member.name(), member.address(), CLIENT_PORT);
+    }
+
+    /** The id under which the cluster lists the member. */
+    String id(Host member, Host through) {
+        for (JsonNode listed : call(through, "/v3/cluster/member/list", "{}").path("members")) {
+            if (listed.at("/peerURLs/0").asText().equals(peerUrl(member))) {
+                return listed.path("ID").asText();
+            }
+        }
+        throw new IllegalStateException(member.name() + " is not a member");
+    }
+
+    /** Retries, because etcd refuses membership changes until its peers have been connected for 5 s. */
+    @CanIgnoreReturnValue
+    JsonNode call(Host member, String path, String body) {
+        AtomicReference<JsonNode> response = new AtomicReference<>();
+        Time.require(member.name() + " accepts " + path, Duration.ofSeconds(40), () -> {
+            post(member, path, body).ifPresent(response::set);
+            return response.get() != null;
+        });
+        return response.get();
+    }
+
+    private static Optional<JsonNode> post(Host member, String path, String body) {
+        long deadline = Time.now() + TIMEOUT_MILLIS;
+        // With HTTP/1.0 the response is not chunked, and ends with the connection.
+        String request = "POST " + path + " HTTP/1.0\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(member.address(), CLIENT_PORT), TIMEOUT_MILLIS);
+            socket.setSoTimeout((int) Math.max(1, deadline - Time.now()));
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+            return response.startsWith("HTTP/1.0 200")
+                    ? Optional.of(JSON.readTree(response.substring(response.indexOf("\r\n\r\n"))))
+                    : Optional.empty();
+        } catch (IOException failed) {
+            return Optional.empty();
+        }
+    }
+}

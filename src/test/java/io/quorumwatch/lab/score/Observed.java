@@ -1,0 +1,77 @@
+package io.quorumwatch.lab.score;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a live or replayed agent reported about one cluster. Each list is in order of time, in epoch milliseconds.
+ *
+ * @param health changes of {@code /health/{cluster}}
+ * @param members changes of {@code /health/{cluster}/members/{member}}, by member
+ * @param advice responses to {@code safe-to-restart}
+ * @param notifications webhook requests; in a replay, incident changes, of which a receiver gets at most as many
+ * @param lagging samples, one per second, in which the agent reported its own lag
+ */
+public record Observed(
+        List<Status> health,
+        Map<String, List<Status>> members,
+        List<IncidentChange> incidents,
+        List<Advice> advice,
+        int notifications,
+        int lagging) {
+
+    public static final String FILE = "observed.json";
+
+    public record Status(long at, int code, String reason) {
+
+        /** Appends the status if it differs from the last one. */
+        public void appendTo(List<Status> changes) {
+            Status last = changes.isEmpty() ? null : changes.get(changes.size() - 1);
+            if (last == null || last.code != code || !last.reason.equals(reason)) {
+                changes.add(this);
+            }
+        }
+    }
+
+    public record Advice(long at, String member, boolean safe, String reason) {}
+
+    /** An incident with its first cause. */
+    public record IncidentChange(
+            long at, String id, boolean resolved, String cause, List<String> subjects, List<String> conditions) {
+
+        /** Reads an incident in the JSON form of the API. */
+        public static IncidentChange of(long at, JsonNode incident) {
+            return new IncidentChange(
+                    at,
+                    incident.path("id").asText(),
+                    incident.hasNonNull("resolved_at"),
+                    incident.at("/causes/0/cause").asText(),
+                    texts(incident.at("/causes/0/subjects")),
+                    texts(incident.path("conditions")));
+        }
+
+        /** Appends the change if it differs from the last one of the same incident. */
+        public void appendTo(List<IncidentChange> changes) {
+            boolean repeats = changes.stream()
+                    .filter(change -> change.id.equals(id))
+                    .reduce((earlier, later) -> later)
+                    .filter(last -> last.equals(new IncidentChange(last.at, id, resolved, cause, subjects, conditions)))
+                    .isPresent();
+            if (!repeats) {
+                changes.add(this);
+            }
+        }
+
+        String diagnosis() {
+            return subjects.isEmpty() ? cause : cause + " of " + String.join(", ", subjects);
+        }
+
+        private static List<String> texts(JsonNode array) {
+            List<String> texts = new ArrayList<>();
+            array.forEach(text -> texts.add(text.asText()));
+            return texts;
+        }
+    }
+}

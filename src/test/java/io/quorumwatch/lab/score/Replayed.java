@@ -1,0 +1,86 @@
+package io.quorumwatch.lab.score;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.lab.score.Observed.Advice;
+import io.quorumwatch.lab.score.Observed.IncidentChange;
+import io.quorumwatch.lab.score.Observed.Status;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.replay.AdviceChange;
+import io.quorumwatch.replay.RecordingFiles;
+import io.quorumwatch.replay.Replay;
+import io.quorumwatch.state.Serving;
+import io.quorumwatch.testing.TestClusters;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
+
+/** Observes the current rules on a trial's recording. */
+public final class Replayed {
+
+    private static final Profiles PROFILES = Profiles.load();
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private Replayed() {}
+
+    public static Observed observe(Path recording, Truth truth) throws IOException {
+        List<Status> health = new ArrayList<>();
+        Map<String, List<Status>> members = new TreeMap<>();
+        List<AdviceChange> advice = new ArrayList<>();
+        List<Incident> messages = new ArrayList<>();
+        Replay replay =
+                new Replay(TestClusters.load(recording.resolve(RecordingFiles.CONFIG)), PROFILES, Replay.Sight.PAGES);
+        replay.showHealth(change -> new Status(
+                        change.at().toEpochMilli(),
+                        change.status() == HealthStatus.NOT_READY ? 503 : 200,
+                        change.status().word() + " " + change.reasons().values())
+                .appendTo(health));
+        AtomicReference<Instant> now = new AtomicReference<>();
+        replay.showReadings(reading -> now.set(reading.answeredAt()));
+        replay.showStates(state -> truth.writes().keySet().forEach(member -> {
+            Serving serving = state.serving(member, now.get());
+            new Status(now.get().toEpochMilli(), serving.serves() ? 200 : 503, serving.label())
+                    .appendTo(members.computeIfAbsent(member, name -> new ArrayList<>()));
+        }));
+        replay.showAdvice(advice::add);
+        replay.play(recording, message -> {
+            if (message instanceof Incident incident && incident.at().toEpochMilli() <= truth.endedAt()) {
+                messages.add(incident);
+            }
+        });
+        List<IncidentChange> incidents = new ArrayList<>();
+        for (Incident incident : messages) {
+            IncidentChange.of(incident.at().toEpochMilli(), JSON.valueToTree(JsonForm.of(incident)))
+                    .appendTo(incidents);
+        }
+        return new Observed(health, members, incidents, sample(advice, truth), messages.size(), 0);
+    }
+
+    /** The advice for every member in each second, and at each restart. */
+    private static List<Advice> sample(List<AdviceChange> changes, Truth truth) {
+        long[] times = LongStream.concat(
+                        LongStream.iterate(truth.injectedAt(), at -> at <= truth.endedAt(), at -> at + 1000),
+                        truth.restarts().stream().mapToLong(Truth.Restart::stoppedAt))
+                .sorted()
+                .toArray();
+        List<Advice> samples = new ArrayList<>();
+        Map<String, AdviceChange> current = new TreeMap<>();
+        int next = 0;
+        for (long at : times) {
+            for (; next < changes.size() && changes.get(next).at().toEpochMilli() <= at; next++) {
+                current.put(changes.get(next).member(), changes.get(next));
+            }
+            current.forEach((member, change) -> samples.add(new Advice(
+                    at, member, change.advice().safe(), change.advice().reason().word())));
+        }
+        return samples;
+    }
+}

@@ -1,0 +1,181 @@
+package io.quorumwatch.lab.score;
+
+import io.quorumwatch.lab.score.Score.Check;
+import io.quorumwatch.lab.score.Score.Samples;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Formats scores as Markdown. */
+public record Report(List<Score> scores) {
+
+    private static final double CAUSE_TARGET = 0.9;
+
+    /** Whether no check was missed, except first causes within their target. */
+    public boolean meetsTargets() {
+        return rightCauses() >= CAUSE_TARGET * scores.size()
+                && scores.stream()
+                        .flatMap(score -> score.misses().stream())
+                        .allMatch(miss -> miss.check() == Check.CAUSE);
+    }
+
+    /** One row per trial, then every miss, then the totals. */
+    public String markdown() {
+        List<String> lines = new ArrayList<>(List.of(
+                "| Trial | Members | Health: wrong s | Readiness: wrong s | First cause | Restarts | Other misses | Notifications | Lag s |",
+                "|---|---|---|---|---|---|---|---|---|"));
+        scores.forEach(score -> lines.add(row(score)));
+        lines.add("");
+        for (Score score : scores) {
+            score.misses()
+                    .forEach(miss -> lines.add(
+                            "- %s, %s: %s".formatted(score.truth().cluster(), miss.check().label, miss.detail())));
+        }
+        lines.addAll(List.of("", "| Measure | Result | Target |", "|---|---|---|"));
+        lines.addAll(totals());
+        return String.join("\n", lines);
+    }
+
+    /** Everything that happened in a trial, in order. */
+    public static String timeline(Score score) {
+        Truth truth = score.truth();
+        Observed observed = score.observed();
+        Map<Long, List<String>> events = new TreeMap<>();
+        Function<Long, List<String>> at = time -> events.computeIfAbsent(time, key -> new ArrayList<>());
+        at.apply(truth.injectedAt())
+                .add("LAB injects " + faults(truth) + " at " + Instant.ofEpochMilli(truth.injectedAt()));
+        at.apply(truth.repairedAt()).add("LAB has repaired the fault");
+        at.apply(truth.endedAt()).add("LAB ends the trial");
+        for (Truth.Restart restart : truth.restarts()) {
+            at.apply(restart.stoppedAt()).add("LAB kills " + restart.member() + ", as approved");
+            at.apply(restart.startedAt()).add("LAB starts " + restart.member());
+        }
+        truth.writes()
+                .forEach((member, writes) -> new ClientView(writes)
+                        .outages()
+                        .forEach(outage -> at.apply(outage.from())
+                                .add("CLIENT of " + member + " fails until " + truth.relative(outage.until()))));
+        observed.health()
+                .forEach(status -> at.apply(status.at()).add("health " + status.code() + " " + status.reason()));
+        observed.members()
+                .forEach((member, statuses) -> statuses.forEach(
+                        status -> at.apply(status.at()).add(member + " " + status.code() + " " + status.reason())));
+        observed.incidents()
+                .forEach(change -> at.apply(change.at())
+                        .add("incident " + (change.resolved() ? "resolved: " : "open: ") + change.diagnosis() + " "
+                                + change.conditions()));
+        Map<String, String> lastAdvice = new TreeMap<>();
+        for (Observed.Advice advice : observed.advice()) {
+            if (!advice.reason().equals(lastAdvice.put(advice.member(), advice.reason()))) {
+                at.apply(advice.at())
+                        .add("restart of " + advice.member() + (advice.safe() ? " approved: " : " refused: ")
+                                + advice.reason());
+            }
+        }
+        StringBuilder text = new StringBuilder(truth.cluster() + "\n");
+        events.forEach((time, lines) ->
+                lines.forEach(line -> text.append("%7s  %s\n".formatted(truth.relative(time), line))));
+        return text.toString();
+    }
+
+    private static String faults(Truth truth) {
+        return truth.faults().stream()
+                .map(fault -> fault.kind() + " " + fault.members())
+                .collect(Collectors.joining(" and "));
+    }
+
+    private static String row(Score score) {
+        String others = score.misses().stream()
+                .map(Score.Miss::check)
+                .filter(check -> check.compareTo(Check.CAUSE) > 0)
+                .distinct()
+                .map(check -> check.label)
+                .collect(Collectors.joining(", "));
+        return "| %s | %d | %d of %d | %d of %d | %s%s | %d | %s | %d | %d |"
+                .formatted(
+                        score.truth().cluster(),
+                        score.truth().writes().size(),
+                        score.health().wrong(),
+                        score.health().scored(),
+                        score.members().wrong(),
+                        score.members().scored(),
+                        score.count(Check.CAUSE) == 0 ? "" : "MISS: ",
+                        score.cause(),
+                        score.restarts(),
+                        others,
+                        score.observed().notifications(),
+                        score.observed().lagging());
+    }
+
+    private List<String> totals() {
+        int restarts = scores.stream().mapToInt(Score::restarts).sum();
+        List<Long> notifications = scores.stream()
+                .map(score -> (long) score.observed().notifications())
+                .toList();
+        return List.of(
+                "| Faults | %d, of which %d pairs and %d on five members | |"
+                        .formatted(
+                                scores.size(),
+                                scores.stream()
+                                        .filter(score -> score.truth().faults().size() > 1)
+                                        .count(),
+                                scores.stream()
+                                        .filter(score -> score.truth().writes().size() == 5)
+                                        .count()),
+                samples("Cluster health", Score::health, Check.HEALTH),
+                samples("Member readiness", Score::members, Check.MEMBER),
+                "| Right first cause | %d of %d (%.0f%%) | %.0f%% |"
+                        .formatted(
+                                rightCauses(),
+                                scores.size(),
+                                100.0 * rightCauses() / scores.size(),
+                                100 * CAUSE_TARGET),
+                "| Faults with an unsafe restart approval | %d; %d approved restarts were carried out | 0 |"
+                        .formatted(trialsWith(Check.UNSAFE_RESTART), restarts),
+                "| Approved restarts after which the member did not serve | %d | 0 |"
+                        .formatted(trialsWith(Check.LOST_MEMBER)),
+                "| Faults with an early resolution | %d | 0 |".formatted(trialsWith(Check.EARLY_RESOLUTION)),
+                "| Faults with a false data-loss alert | %d | 0 |".formatted(trialsWith(Check.DATA_LOSS)),
+                "| Notifications per fault | %s | |".formatted(spread(notifications, 1)),
+                "| Seconds from the first failed write to 503 | %s | |".formatted(spread(all(Score::detections), 1000)),
+                "| Seconds from the first successful write to 200 | %s | |"
+                        .formatted(spread(all(Score::recoveries), 1000)),
+                "| Faults during which the agent reported its own lag | %d | |"
+                        .formatted(scores.stream()
+                                .filter(score -> score.observed().lagging() > 0)
+                                .count()));
+    }
+
+    private String samples(String name, Function<Score, Samples> kind, Check check) {
+        Samples total = scores.stream().map(kind).reduce(new Samples(0, 0), Samples::plus);
+        return "| %s: seconds that contradict the client | %d of %d, in %d faults | 0 |"
+                .formatted(name, total.wrong(), total.scored(), trialsWith(check));
+    }
+
+    private List<Long> all(Function<Score, List<Long>> values) {
+        return scores.stream().flatMap(score -> values.apply(score).stream()).toList();
+    }
+
+    private static String spread(List<Long> values, double unit) {
+        List<Long> sorted = values.stream().sorted().toList();
+        return sorted.isEmpty()
+                ? "none"
+                : "median %.0f, maximum %.0f (n = %d)"
+                        .formatted(
+                                sorted.get(sorted.size() / 2) / unit,
+                                sorted.get(sorted.size() - 1) / unit,
+                                sorted.size());
+    }
+
+    private long rightCauses() {
+        return scores.size() - trialsWith(Check.CAUSE);
+    }
+
+    private long trialsWith(Check check) {
+        return scores.stream().filter(score -> score.count(check) > 0).count();
+    }
+}

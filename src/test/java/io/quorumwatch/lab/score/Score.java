@@ -1,0 +1,54 @@
+package io.quorumwatch.lab.score;
+
+import java.util.List;
+
+/**
+ * The result of one trial.
+ *
+ * @param cause the scored first cause with its subjects
+ * @param detections for each outage of the cluster that the agent reported, milliseconds from the first failed write to 503
+ * @param recoveries for those outages, milliseconds from the first successful write to 200
+ * @param restarts approved restarts that were carried out
+ */
+public record Score(
+        Truth truth,
+        Observed observed,
+        Samples health,
+        Samples members,
+        String cause,
+        List<Long> detections,
+        List<Long> recoveries,
+        int restarts,
+        List<Miss> misses) {
+
+    /** What is scored. */
+    public enum Check {
+        HEALTH("cluster health"),
+        MEMBER("member readiness"),
+        CAUSE("first cause"),
+        UNSAFE_RESTART("unsafe restart"),
+        LOST_MEMBER("member lost by a restart"),
+        EARLY_RESOLUTION("early resolution"),
+        DATA_LOSS("false data-loss alert");
+
+        final String label;
+
+        Check(String label) {
+            this.label = label;
+        }
+    }
+
+    public record Miss(Check check, String detail) {}
+
+    /** Seconds in which the client's experience fixed the right response, and those of them with another response. */
+    public record Samples(int scored, int wrong) {
+
+        Samples plus(Samples other) {
+            return new Samples(scored + other.scored, wrong + other.wrong);
+        }
+    }
+
+    public long count(Check check) {
+        return misses.stream().filter(miss -> miss.check() == check).count();
+    }
+}

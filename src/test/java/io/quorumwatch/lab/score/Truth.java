@@ -1,0 +1,43 @@
+package io.quorumwatch.lab.score;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What was done to a cluster and what its client experienced. Times are epoch milliseconds.
+ *
+ * @param cluster the cluster's name in the agent's configuration and in the recording
+ * @param diagnosisFrom start of the period in which the first cause is scored
+ * @param diagnosisUntil its end; the lab restarts no member before this time
+ * @param writes by member, in order
+ */
+public record Truth(
+        String cluster,
+        List<Injected> faults,
+        long injectedAt,
+        long diagnosisFrom,
+        long diagnosisUntil,
+        long repairedAt,
+        long endedAt,
+        List<Restart> restarts,
+        Map<String, List<Write>> writes) {
+
+    public static final String FILE = "truth.json";
+
+    public record Injected(String kind, List<String> members) {}
+
+    /** A restart that the agent approved and the lab carried out. */
+    public record Restart(String member, long stoppedAt, long startedAt, boolean rejoined) {}
+
+    /** The time is when a write was confirmed, or when one that failed was sent. */
+    public record Write(long at, boolean ok) {}
+
+    /** Formats a time as seconds since the injection. */
+    String relative(long at) {
+        return "%+d s".formatted(Math.round((at - injectedAt) / 1000.0));
+    }
+
+    boolean targets(String member) {
+        return faults.stream().anyMatch(fault -> fault.members().contains(member));
+    }
+}

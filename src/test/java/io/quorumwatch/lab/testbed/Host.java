@@ -1,0 +1,156 @@
+package io.quorumwatch.lab.testbed;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The machine of one member: a network namespace, a tmpfs as its disk, and at most one server process. */
+public final class Host implements AutoCloseable {
+
+    private static final String DISK_SIZE = "512m";
+
+    private final String name;
+    private final String subnet;
+    private final String namespace;
+    private final Path disk;
+    private final Path log;
+    private volatile @Nullable Process process;
+
+    /** Each host has a subnet of its own, so that all traffic between members is routed, and can be filtered, by the lab. */
+    Host(int cluster, int index, Path logs) {
+        name = "m" + index;
+        subnet = "10.%d.%d".formatted(cluster, index);
+        namespace = "c" + cluster + name;
+        disk = Testbed.ROOT.resolve(namespace);
+        log = logs.resolve(name + ".log");
+        Commands.run("""
+                ip netns add %1$s
+                ip link add name %1$s type veth peer name eth0 netns %1$s
+                ip address add %2$s.1/24 dev %1$s
+                ip link set dev %1$s up
+                printf 'link set dev lo up\\naddress add %2$s.2/24 dev eth0\\nlink set dev eth0 up\\nroute add default via %2$s.1\\n' |
+                  nsenter --net=/run/netns/%1$s ip -batch -
+                mkdir -p %3$s
+                mount -t tmpfs -o size=%4$s,mode=700 disk %3$s
+                """, namespace, subnet, disk, DISK_SIZE);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public String address() {
+        return subnet + ".2";
+    }
+
+    /** The lab's end of the link to this host. */
+    String device() {
+        return namespace;
+    }
+
+    public Path disk() {
+        return disk;
+    }
+
+    public void start(List<String> command) {
+        if (isRunning()) {
+            throw new IllegalStateException(name + " is already running");
+        }
+        List<String> inside = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + namespace));
+        inside.addAll(command);
+        process = launch(inside);
+    }
+
+    public boolean isRunning() {
+        Process current = process;
+        return current != null && current.isAlive();
+    }
+
+    /** Sends SIGKILL, and returns when the process is gone. */
+    public void kill() {
+        Process current = process;
+        if (current != null) {
+            current.destroyForcibly();
+            awaitExit(current);
+        }
+    }
+
+    /** Sends SIGTERM, and returns when the process is gone. */
+    public void stop() {
+        Process current = running();
+        current.destroy();
+        awaitExit(current);
+    }
+
+    public Undo freeze() {
+        long pid = running().pid();
+        Commands.run("kill -STOP %d", pid);
+        return () -> Commands.run("kill -CONT %d", pid);
+    }
+
+    /** Delays every fsync and fdatasync of the running process. */
+    public Undo delaySync(Duration delay) {
+        Process tracer = launch(List.of(
+                "strace",
+                "--follow-forks",
+                "--quiet=all",
+                "--output=/dev/null",
+                "--trace=fsync,fdatasync",
+                "--inject=fsync,fdatasync:delay_enter=" + delay.toMillis() + "ms",
+                "--attach=" + running().pid()));
+        if (Time.await(Duration.ofMillis(500), () -> !tracer.isAlive())) {
+            throw new IllegalStateException("strace could not attach; see " + log);
+        }
+        return () -> {
+            tracer.destroy();
+            awaitExit(tracer);
+        };
+    }
+
+    public Undo fillDisk() {
+        Commands.run("fallocate --length $(df --output=avail -B1 %1$s | tail -n 1) %1$s/filler", disk);
+        return () -> Commands.run("rm %s/filler", disk);
+    }
+
+    public void wipeDisk() {
+        Commands.run("find %s -mindepth 1 -delete", disk);
+    }
+
+    @Override
+    public void close() {
+        kill();
+        Commands.run("umount --lazy %s; ip link delete dev %2$s; ip netns delete %2$s", disk, namespace);
+    }
+
+    private Process running() {
+        Process current = process;
+        if (current == null || !current.isAlive()) {
+            throw new IllegalStateException(name + " is not running; see " + log);
+        }
+        return current;
+    }
+
+    private Process launch(List<String> command) {
+        try {
+            // The scheduler shares CPU time between sessions, so a busy JVM cannot starve a member that has its own.
+            return new ProcessBuilder(
+                            Stream.concat(Stream.of("setsid"), command.stream()).toList())
+                    .redirectErrorStream(true)
+                    .redirectOutput(Redirect.appendTo(log.toFile()))
+                    .start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void awaitExit(Process process) {
+        process.onExit().orTimeout(30, TimeUnit.SECONDS).join();
+    }
+}

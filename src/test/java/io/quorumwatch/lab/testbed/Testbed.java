@@ -1,0 +1,106 @@
+package io.quorumwatch.lab.testbed;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/** The hosts of one cluster and the network between them. Faults spare the traffic of the agent and the client unless stated. */
+public final class Testbed implements AutoCloseable {
+
+    /** Each cluster of a run has its own second octet. */
+    public static final int MAX_CLUSTERS = 255;
+
+    static final Path ROOT = Path.of("/run/lab");
+
+    private static final AtomicInteger TABLES = new AtomicInteger();
+
+    private final List<Host> hosts = new ArrayList<>();
+    private final Path files;
+
+    /** Creates the hosts. The cluster number must be unique in the run. */
+    public Testbed(int cluster, int size, Path logs) {
+        files = ROOT.resolve("c" + cluster);
+        Commands.run("mkdir -p %s", files);
+        for (int index = 0; index < size; index++) {
+            hosts.add(new Host(cluster, index, logs));
+        }
+    }
+
+    /** Makes the lab's namespace a router. Refuses to run anywhere else, because it would change the machine's network. */
+    public static void prepare() {
+        if (ProcessHandle.current().pid() != 1
+                || !Commands.output("ip -o address").isBlank()) {
+            throw new IllegalStateException("the lab needs namespaces of its own; start it with scripts/benchmark");
+        }
+        Commands.run("ip link set dev lo up; echo 1 >/proc/sys/net/ipv4/ip_forward");
+    }
+
+    public List<Host> hosts() {
+        return List.copyOf(hosts);
+    }
+
+    public List<Host> others(List<Host> excluded) {
+        return hosts.stream().filter(host -> !excluded.contains(host)).toList();
+    }
+
+    /** A directory for files that are on no member's disk. */
+    public Path files() {
+        return files;
+    }
+
+    /** Drops this share of the packets between the two groups, in both directions. */
+    public Undo drop(List<Host> some, List<Host> others, int percent) {
+        String action = percent == 100 ? "drop" : "numgen random mod 100 < " + percent + " drop";
+        return filter("forward", between(some, others) + action, between(others, some) + action);
+    }
+
+    /** Drops packets to one port of the host, so that only the connections that it opens itself work. */
+    public Undo blockInbound(Host host, int port) {
+        return filter("forward", "ip daddr " + host.address() + " tcp dport " + port + " drop");
+    }
+
+    /** Drops the host's packets to one port of its peers, so that only the connections that they open work. */
+    public Undo blockOutbound(Host host, int port) {
+        return filter("forward", "ip saddr " + host.address() + " tcp dport " + port + " drop");
+    }
+
+    /** Drops all traffic of the host, including that of the agent and the client. */
+    public Undo unplug(Host host) {
+        return Undo.all(List.of(
+                filter("prerouting", "ip saddr " + host.address() + " drop"),
+                filter("postrouting", "ip daddr " + host.address() + " drop")));
+    }
+
+    /** Limits what the host receives from its peers. */
+    public Undo throttle(Host host, int kilobitsPerSecond) {
+        Commands.run("""
+                tc qdisc add dev %1$s root handle 1: htb
+                tc class add dev %1$s parent 1: classid 1:1 htb rate %2$dkbit quantum 1514
+                """, host.device(), kilobitsPerSecond);
+        Undo classify = filter("forward", "ip daddr " + host.address() + " meta priority set \"1:1\"");
+        return Undo.all(List.of(classify, () -> Commands.run("tc qdisc delete dev %s root", host.device())));
+    }
+
+    @Override
+    public void close() {
+        hosts.forEach(Host::close);
+    }
+
+    private static String between(List<Host> from, List<Host> to) {
+        return "ip saddr " + addresses(from) + " ip daddr " + addresses(to) + " ";
+    }
+
+    private static String addresses(List<Host> hosts) {
+        return hosts.stream().map(Host::address).collect(Collectors.joining(", ", "{ ", " }"));
+    }
+
+    private static Undo filter(String hook, String... rules) {
+        String table = "ip fault" + TABLES.incrementAndGet();
+        Commands.run(
+                "echo 'table %s { chain rules { type filter hook %s priority 0; %s; }; }' | nft -f -",
+                table, hook, String.join("; ", rules));
+        return () -> Commands.run("nft delete table %s", table);
+    }
+}
