@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param roleUncertain whether the member may be a learner although {@link Signal#LEARNER} is 0
  * @param alarms the armed alarms of the whole cluster
  * @param probesUnavailable why the member does not answer the profile's probes; null if it does, or if the profile has none
+ * @param peerCertificate the result of checking this member's own peer port
+ * @param peerCertificates the results for all listed peer URLs, including those of members that do not respond to scrapes
+ * @param snapshotsTo the ids of the members to which this member is sending a snapshot, or has just sent one
  */
 public record MemberStatus(
         @Nullable Connection connection,
@@ -26,7 +29,10 @@ public record MemberStatus(
         List<String> knownIds,
         boolean roleUncertain,
         @Nullable List<Alarm> alarms,
-        @Nullable String probesUnavailable) {
+        @Nullable String probesUnavailable,
+        @Nullable PeerCertificate peerCertificate,
+        List<PeerCertificate> peerCertificates,
+        List<String> snapshotsTo) {
 
     /** Nothing is known. */
     public static final MemberStatus NONE = of(null);
@@ -35,6 +41,33 @@ public record MemberStatus(
         members = members == null ? null : List.copyOf(members);
         knownIds = List.copyOf(knownIds);
         alarms = alarms == null ? null : List.copyOf(alarms);
+        // Absent in the JSON of earlier releases.
+        peerCertificates = peerCertificates == null ? List.of() : List.copyOf(peerCertificates);
+        snapshotsTo = snapshotsTo == null ? List.of() : List.copyOf(snapshotsTo);
+    }
+
+    /** A status without facts about the peer port. */
+    public MemberStatus(
+            @Nullable Connection connection,
+            @Nullable Boolean healthy,
+            @Nullable String clusterId,
+            @Nullable List<Peer> members,
+            List<String> knownIds,
+            boolean roleUncertain,
+            @Nullable List<Alarm> alarms,
+            @Nullable String probesUnavailable) {
+        this(
+                connection,
+                healthy,
+                clusterId,
+                members,
+                knownIds,
+                roleUncertain,
+                alarms,
+                probesUnavailable,
+                null,
+                List.of(),
+                List.of());
     }
 
     /** The status of a member whose profile has no probes of its own. */
@@ -52,9 +85,36 @@ public record MemberStatus(
         return alarms != null && !alarms.isEmpty();
     }
 
-    /** When the member's TLS certificate expires; null without TLS and before the first handshake. */
+    /** When the first of the member's TLS certificates expires, at the scraped port or the peer port; null without TLS and before the first handshake. */
     public @Nullable Instant certificateExpiry() {
-        return connection == null ? null : connection.certificateExpiry();
+        Instant scraped = connection == null ? null : connection.certificateExpiry();
+        Instant peer = peerCertificate == null ? null : peerCertificate.expiry();
+        return scraped == null || (peer != null && peer.isBefore(scraped)) ? peer : scraped;
+    }
+
+    /**
+     * What a TLS handshake with a peer port showed.
+     *
+     * @param url as in {@link Peer#peerUrl()}
+     * @param expiry null if the certificate was not checked
+     * @param wrongName whether no subject alternative name matches the host of the URL
+     * @param unchecked why the certificate was not checked; null if it was
+     */
+    public record PeerCertificate(
+            String url,
+            @Nullable Instant expiry,
+            boolean wrongName,
+            @Nullable String unchecked) {
+
+        /** The result for a certificate that could not be checked. */
+        public static PeerCertificate skipped(String url, String reason) {
+            return new PeerCertificate(url, null, false, reason);
+        }
+
+        /** Whether peers that verify the certificate reject it at this time. */
+        public boolean invalidAt(Instant now) {
+            return wrongName || (expiry != null && !expiry.isAfter(now));
+        }
     }
 
     /**
@@ -75,8 +135,23 @@ public record MemberStatus(
      * An entry of the cluster's member list.
      *
      * @param name the member's name in the watched system, which may differ from its configured name; empty until it first starts
+     * @param peerUrl where its peers connect to it, as {@code scheme://host:port}; the first if there are several
      */
-    public record Peer(String id, String name, boolean learner) {
+    public record Peer(
+            String id,
+            String name,
+            boolean learner,
+            @Nullable String peerUrl) {
+
+        /** An entry without a peer URL. */
+        public Peer(String id, String name, boolean learner) {
+            this(id, name, learner, null);
+        }
+
+        /** Whether its peers connect to it over TLS. */
+        public boolean usesTls() {
+            return peerUrl != null && peerUrl.startsWith("https:");
+        }
 
         /** False for a member that was added and has never run. */
         public boolean started() {

@@ -3,6 +3,7 @@ package io.quorumwatch.replay;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.bus.MemberStatus.Connection;
+import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.scrape.ProbeResult;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ final class ProbeJson {
             json.writeNumberField(
                     "certificate_expiry", connection.certificateExpiry().toEpochMilli());
         }
+        writePeerCertificates(json, probe.peerCertificates());
         json.writeObjectFieldStart("responses");
         for (Map.Entry<String, Response> response : new TreeMap<>(probe.responses()).entrySet()) {
             json.writeObjectFieldStart(response.getKey());
@@ -69,7 +72,40 @@ final class ProbeJson {
         }
         Instant expiry = time(probe.path("certificate_expiry"));
         return new ProbeResult(
-                new Connection(at, failure(probe), probe.path("detail").textValue(), expiry), responses);
+                new Connection(at, failure(probe), probe.path("detail").textValue(), expiry),
+                responses,
+                readPeerCertificates(probe));
+    }
+
+    private static void writePeerCertificates(JsonGenerator json, List<PeerCertificate> certificates)
+            throws IOException {
+        if (certificates.isEmpty()) {
+            return;
+        }
+        json.writeArrayFieldStart("peer_certificates");
+        for (PeerCertificate certificate : certificates) {
+            json.writeStartObject();
+            json.writeStringField("url", certificate.url());
+            if (certificate.expiry() == null) {
+                json.writeStringField("unchecked", certificate.unchecked());
+            } else {
+                json.writeNumberField("expiry", certificate.expiry().toEpochMilli());
+                json.writeBooleanField("wrong_name", certificate.wrongName());
+            }
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    private static List<PeerCertificate> readPeerCertificates(JsonNode probe) {
+        return probe.path("peer_certificates")
+                .valueStream()
+                .map(each -> new PeerCertificate(
+                        each.path("url").asText(),
+                        time(each.path("expiry")),
+                        each.path("wrong_name").asBoolean(),
+                        each.path("unchecked").textValue()))
+                .toList();
     }
 
     private static void writeFailure(JsonGenerator json, @Nullable ScrapeFailure failure) throws IOException {

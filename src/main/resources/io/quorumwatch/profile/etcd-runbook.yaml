@@ -3,6 +3,9 @@
 diagnoses:
   - io.quorumwatch.profile.etcd.OwnClusterDiagnosis
   - io.quorumwatch.profile.etcd.IdleLearnerDiagnosis
+  - io.quorumwatch.profile.etcd.DiskDiagnosis
+  - io.quorumwatch.profile.etcd.JoinDiagnosis
+  - io.quorumwatch.profile.etcd.PeerCertificateDiagnosis
 
 symptoms:
   progress: {conditions: [grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]}
@@ -11,7 +14,7 @@ causes:
   data-corrupted:
     summary: etcd's consistency check failed. The CORRUPT alarm blocks writes until it is disarmed.
     when: [corruption-alarm]
-    explains: [revision-diverged, no-serving-member, proposals-failing, grpc-requests-failing, grpc-error-rate-high]
+    explains: [member-not-serving, revision-diverged, no-serving-member, proposals-failing, grpc-requests-failing, grpc-error-rate-high]
     data-at-risk: true
     before: member-stopped
     remedy:
@@ -43,7 +46,7 @@ causes:
   database-full:
     summary: The database reached its quota. The NOSPACE alarm blocks writes until it is disarmed.
     when: [database-full]
-    explains: [database-quota-low, no-serving-member, proposals-failing, grpc-requests-failing, grpc-error-rate-high]
+    explains: [member-not-serving, database-quota-low, no-serving-member, proposals-failing, grpc-requests-failing, grpc-error-rate-high]
     data-at-risk: true
     before: member-stopped
     remedy:
@@ -102,7 +105,7 @@ causes:
   apply-stalled:
     summary: A member commits entries but does not apply them, so its requests time out.
     when: [apply-stalled]
-    explains: [no-serving-member, grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]
+    explains: [member-not-serving, no-serving-member, grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]
     remedy:
       - if: [detail.defragmenting=true]
         step: "{member} is defragmenting. Do not restart it. Send clients to the other members, and check its disk with `iostat -x 1 5`."
@@ -113,7 +116,7 @@ causes:
     summary: A member serves its open connections but accepts no new ones.
     when: [connections-failing]
     likelihood: likely
-    explains: [no-serving-member]
+    explains: [member-not-serving, no-serving-member]
     remedy:
       - if: [detail.failure=tls]
         step: New TLS connections fail. {certificate}.
@@ -129,8 +132,68 @@ causes:
       `etcdctl snapshot save backup-$(date +%s).db`. Take --force-new-cluster out of its settings. Then add the other members again, one at
       a time, with `etcdctl member add NAME --learner --peer-urls=PEER_URL`, and promote each when it has caught up. Do not start them on
       their old data.
+  disk-stalled:
+    summary: A write to a member's WAL does not return. The member responds to scrapes, but takes no part in Raft.
+    explains: [member-hung, apply-stalled, fsync-slow, backend-commit-slow, proposals-failing, connectivity, leadership, progress]
+    before: member-frozen
+    remedy: >-
+      Check the disk that holds the WAL of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`) and the storage behind it, and send clients
+      to the other members. A restart does not help while the disk hangs, and {member} catches up by itself when it returns.
+  disk-slow:
+    explains: [member-hung, apply-stalled, connectivity]
+  snapshot-in-transfer:
+    summary: A member is too far behind for the leader's log, and is receiving a snapshot of the database.
+    explains: [member-down, member-booting, apply-stalled, connections-failing, connectivity, progress]
+    before: member-frozen
+    remedy: >-
+      Wait for {member} to receive and load the snapshot. Do not restart it or the leader, because the transfer would start over. If it
+      takes too long or repeats, check the bandwidth from {leader-name} to {host} and the disk of {member}.
+  data-directory-lost:
+    summary: A member exits on every start before it serves, as it does when its data directory is lost.
+    explains: [member-down, crash-loop, connections-failing, connectivity, leadership, progress]
+    before: member-stopped
+    remedy:
+      - if: [healthy-majority]
+        backup: >-
+          {log:tocommit|already been bootstrapped|panic|fatal}. "tocommit is out of range" or "has already been bootstrapped" means that its
+          data is gone; fix any other error instead. Check that --data-dir is right and mounted (`findmnt`). If the data is gone, starting
+          {member} again cannot work: point etcdctl at {detail.healthy_member} and take a backup with
+          `etcdctl snapshot save backup-$(date +%s).db`.
+        destructive: >-
+          Then stop {member}, move its data directory aside, run `etcdctl member remove {detail.id}` and
+          `etcdctl member add {member} --peer-urls={detail.peer_url}`, and start it with an empty data directory and the printed settings.
+      - >-
+        {log:tocommit|already been bootstrapped|panic|fatal}, and check that --data-dir is right and mounted (`findmnt`). A member without
+        its data must be removed and added again, but only when the others are a healthy majority.
+  cluster-id-mismatch:
+    summary: An added member runs but has not joined, as when it was started as a new cluster and so has another cluster id.
+    explains: [member-down, member-booting, connections-failing, connectivity, leadership, progress]
+    before: member-stopped
+    remedy:
+      - if: [healthy-majority]
+        backup: >-
+          {member} runs but has not joined as {detail.id}. {log:cluster id mismatch|rejected|error}, and compare its --initial-cluster and
+          --initial-cluster-state with what member add printed. If the log shows a mismatch, stop {member} and keep a copy of its data
+          directory.
+        destructive: Then start it with an empty data directory and --initial-cluster-state=existing.
+      - >-
+        {member} runs but has not joined as {detail.id}. {log:cluster id mismatch|rejected|error}, and compare its --initial-cluster and
+        --initial-cluster-state with what member add printed. Keep its data directory.
+  peer-certificate-invalid:
+    summary: The members reject a certificate at a peer port. Open links still work, but new ones fail.
+    explains: [certificate-expiring, member-down, member-booting, connections-failing, connectivity, leadership, progress]
+    before: wrong-group
+    remedy: >-
+      Check the peer certificate of {member} with
+      `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates -issuer -ext subjectAltName`. It must be
+      current, name that host and come from the authority in --peer-trusted-ca-file; check those of its peers too. Replace the files of
+      --peer-cert-file and --peer-key-file, which etcd reads for every new connection. Do not restart any member until then. If the
+      certificates are valid, check that the peers can reach that port.
 
 remedies:
+  certificate-expiring.peer: >-
+    Renew the peer certificate of {member} (--peer-cert-file) before {detail.expires_at}. Afterwards check it with
+    `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates`.
   wrong-group:
     - if: [healthy-majority]
       backup: *backup
@@ -171,6 +234,9 @@ remedies:
     - if: [detail.maybe_removed=true]
       step: "{start}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead."
     - "{start}."
+  member-stopped.added: >-
+    {member} was added as {detail.id} and has not started. Start it on {host} with the settings that member add printed and a new data
+    directory.
   member-stopped.unconfirmed: >-
     Check that {member} serves metrics at {url} (--listen-metrics-urls or --listen-client-urls). If that address is right, {start}.
   member-never-joined.absent: >-

@@ -1,7 +1,7 @@
 # etcd 3.4 to 3.6.
 
 extends: raft
-capabilities: [membership-list]
+capabilities: [membership-list, directed-links]
 # Declares the API probes, and falls back to metrics where they are unavailable.
 deriver: {name: etcd}
 java-rules: [io.quorumwatch.profile.etcd.AlarmRules]
@@ -103,12 +103,34 @@ signals:
     - {metrics: [etcd_network_peer_received_bytes_total, etcd_network_client_grpc_received_bytes_total], how: sum}
   egress-bytes:
     - {metrics: [etcd_network_peer_sent_bytes_total, etcd_network_client_grpc_sent_bytes_total], how: sum}
+  fsyncs:
+    - {metrics: [etcd_disk_wal_fsync_duration_seconds_count]}
+  fsync-seconds-total:
+    - {metrics: [etcd_disk_wal_fsync_duration_seconds_sum]}
+  fsync-mean-seconds:
+    - {metrics: [etcd_disk_wal_fsync_duration_seconds_sum], how: derived}
+  peer-sent-bytes:
+    - {metrics: [etcd_network_peer_sent_bytes_total], how: sum}
+  peer-send-failures:
+    - {metrics: [etcd_network_peer_sent_failures_total], how: sum}
+  # Link heartbeats have no sender id. They continue while the Raft loop is blocked.
+  link-heartbeat-bytes:
+    - {metrics: [etcd_network_peer_received_bytes_total], how: sum, labels: {From: "0"}}
+  fsync-wait-seconds:
+    - {metrics: [etcd_disk_wal_fsync_duration_seconds_count], how: derived}
+  # From the probe of the peer port, which is found by the member's id.
+  peer-certificate-wrong-name:
+    - {metrics: [etcd_server_id], how: derived}
 
 links:
   metrics: [etcd_network_active_peers]
   peer: Remote
   # Since 3.5 a peer stays active until the operating system gives its connection up: many minutes, when it is frozen or cut off.
-  heard: {metric: etcd_network_peer_received_bytes_total, peer: From}
+  heard:
+    metric: etcd_network_peer_received_bytes_total
+    peer: From
+    # Keep-alives add up to 60 bytes a second, which the receiver does not count.
+    sent: {metric: etcd_network_peer_sent_bytes_total, peer: To, idle-rate: 80}
 
 identity:
   - {metric: etcd_server_id, label: server_id}
@@ -123,6 +145,9 @@ restart-advice:
   ignore: [database-growing, database-fragmented, file-descriptors-low]
   refuse:
     - {signal: defragmenting, of: any, message: "{member} is defragmenting and serves no requests. Wait until it has finished."}
+    - signal: peer-certificate-wrong-name
+      of: any
+      message: "The peer certificate of {member} does not name the host of its peer URL, so a restarted member could not reconnect. Replace it first."
 
 restart:
   start-time: process_start_time_seconds
@@ -130,6 +155,8 @@ restart:
 
 conditions:
   commit-frozen: {warning: 30s}
+  # Only a majority can commit, so a second leader is no split brain.
+  leader-multiple: {summary: "a member that is stalled or outside the cluster still claims leadership"}
   # A deliberate restore looks the same and serves its clients.
   history-lost: {availability: affected}
   database-full:

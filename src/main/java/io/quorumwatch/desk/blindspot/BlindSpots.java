@@ -30,6 +30,7 @@ public final class BlindSpots {
         spots.addAll(MistakenRoles.of(file));
         spots.addAll(MembershipBlindSpots.of(file.state()));
         spots.addAll(unavailableProbes(file));
+        spots.addAll(PeerCertificateBlindSpots.of(file.state()));
         spots.addAll(DarkLogs.of(file, now));
         return spots;
     }

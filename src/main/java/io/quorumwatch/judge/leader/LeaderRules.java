@@ -17,12 +17,14 @@ import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.MemberView.Sight;
+import io.quorumwatch.judge.RivalLeaders;
 import io.quorumwatch.judge.Rules;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,8 @@ public final class LeaderRules implements Rules {
     private final Leaderless leaderless;
     private final LeaderAbsence absence = new LeaderAbsence();
     private boolean severalLed;
+    /** Whether the cluster served when several last led. It also holds for the recovery period that follows. */
+    private boolean servedWithSeveral;
 
     public LeaderRules(WatchPlan plan) {
         this.plan = plan;
@@ -53,6 +57,9 @@ public final class LeaderRules implements Rules {
     @Override
     public void resume(Verdict before, Instant now) {
         absence.resume(before);
+        if (LEADER_MULTIPLE.isOf(before)) {
+            servedWithSeveral = Objects.equals(before.evidence().get(Figures.CLUSTER_SERVING), true);
+        }
         if (LEADER_CHURN.isOf(before)) {
             changes.resume(before.timesUntil(now));
         }
@@ -83,6 +90,7 @@ public final class LeaderRules implements Rules {
         int leaders = view.leaders(now).size();
         if (leaders >= 2) {
             severalLed = true;
+            servedWithSeveral = RivalLeaders.onlyOneCanCommit(view.leaders(now));
         } else if (leaders + view.notTelling(Signal.LEADS, now) + unseenLeaders(now, view) < 2) {
             severalLed = false;
         }
@@ -95,7 +103,15 @@ public final class LeaderRules implements Rules {
         Supplier<Map<String, Object>> evidence = () -> evidence(view, leaders).get();
         UnknownReason blind = view.blind(now);
         absence.assess(now, view, leaderless.since(), findings, evidence);
-        assessMultiplicity(now, view, leaders, blind, findings, evidence);
+        assessMultiplicity(
+                now,
+                view,
+                leaders,
+                blind,
+                findings,
+                () -> evidence(view, leaders)
+                        .with(Figures.CLUSTER_SERVING, servedWithSeveral ? true : null)
+                        .get());
         assessChurn(now, view, blind, findings);
         assessElections(now, view, leaders, blind, findings);
         ElectorPart.assess(now, plan, view, findings);
@@ -206,7 +222,6 @@ public final class LeaderRules implements Rules {
                 .number(Figures.COMMITTEE_SIZE, view.committeeSize())
                 .with("leaderless_since", leaderless.since());
         if (leaders.size() > 1) {
-            evidence = evidence.with(Figures.CLUSTER_SERVING, onlyOneCanCommit(leaders) ? true : null);
             for (MemberView leader : leaders) {
                 evidence = evidence.number(
                                 "bonds_of_" + leader.name(), leader.signals().get(Signal.BONDS))
@@ -216,14 +231,5 @@ public final class LeaderRules implements Rules {
             }
         }
         return evidence;
-    }
-
-    /** Where a commit needs a majority, a second leader of the same cluster has merely not stepped down yet. */
-    private static boolean onlyOneCanCommit(List<MemberView> leaders) {
-        return leaders.stream()
-                .allMatch(leader -> leader.signals().has(Signal.MAJORITY_INDEX)
-                        && leaders.stream()
-                                .allMatch(other ->
-                                        other == leader || leader.observed().linkTo(other.observed()) != null));
     }
 }

@@ -11,6 +11,7 @@ import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.MemberView.Sight;
+import io.quorumwatch.judge.RivalLeaders;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class DivergencePart implements RaftRules.Part {
     private static final class Branch {
         private final double from;
         private double to;
+        private int advances;
         private Instant movedAt = Instant.MAX;
 
         private Branch(double from) {
@@ -61,7 +63,11 @@ final class DivergencePart implements RaftRules.Part {
                     leader.name(), name -> new Branch(leader.signals().get(Signal.COMMIT_INDEX)));
             double index = leader.signals().get(Signal.COMMIT_INDEX);
             if (index > branch.to || (Double.isNaN(branch.to) && !Double.isNaN(index))) {
-                branch.movedAt = branch.movedAt.equals(Instant.MAX) ? now : branch.movedAt;
+                // A deposed leader with a slow disk still publishes the commits of its own term.
+                int needed = leader.signals().has(Signal.MAJORITY_INDEX) ? DiskSync.PROVING_ADVANCES : 1;
+                if (!RivalLeaders.onlyOneCanCommit(leaders) && ++branch.advances == needed) {
+                    branch.movedAt = now;
+                }
                 branch.to = index;
             }
         }

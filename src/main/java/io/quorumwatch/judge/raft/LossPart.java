@@ -14,6 +14,7 @@ import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,9 @@ final class LossPart implements RaftRules.Part {
 
     /** Of those who have not reached it again. */
     private final Map<String, FormerIndex> former = new TreeMap<>();
+
+    /** How often each of them has advanced as the leader. */
+    private final Map<String, Integer> advances = new HashMap<>();
 
     /** What a member had committed before its restart, and until when that is held against it. */
     private record FormerIndex(double index, Instant until, boolean identityChanged) {}
@@ -68,6 +72,12 @@ final class LossPart implements RaftRules.Part {
                     member.name(),
                     new FormerIndex(before.signals().get(Signal.COMMIT_INDEX), now.plus(SAID_FOR), identityChanged));
         }
+        advances.keySet().retainAll(former.keySet());
+        if (reading.restarted() || reading.signals().isFalse(Signal.LEADS)) {
+            advances.remove(member.name());
+        } else if (reading.seen() && member.observed().increase(Signal.COMMIT_INDEX) > 0) {
+            advances.merge(member.name(), 1, Integer::sum);
+        }
         FormerIndex had = former.get(member.name());
         if (had != null && (index(member) >= had.index() || now.isAfter(had.until()))) {
             former.remove(member.name());
@@ -86,12 +96,21 @@ final class LossPart implements RaftRules.Part {
             findings.reportUnknown(HISTORY_LOST, null, UnknownReason.NO_SIGNAL, Map::of);
         } else if (had == null || !view.isMajority(member -> former.containsKey(member.name()))) {
             findings.reportFalse(HISTORY_LOST, null, Map::of);
-        } else if (index(leader) == 0) {
+        } else if (index(leader) == 0 || (!had.identityChanged() && mayAwaitFirstCommit(leader, now, view))) {
             // What a new process shows until its first commit is on the disk.
             findings.reportUnknown(HISTORY_LOST, null, UnknownReason.NO_COMMIT_YET, Map::of);
         } else {
             findings.reportTrue(HISTORY_LOST, null, now, () -> evidence(leader, had));
         }
+    }
+
+    /** The commit index is not synced to disk. After a restart it is too low until the leader's first entry is on a majority of disks. */
+    private boolean mayAwaitFirstCommit(MemberView leader, Instant now, ClusterView view) {
+        return advances.getOrDefault(leader.name(), 0) < DiskSync.PROVING_ADVANCES
+                && (Objects.equals(leader.observed().status().healthy(), false)
+                        || view.count(member ->
+                                        member.seen(now) && DiskSync.mayDelayGauges(member.signals(), view.plan()))
+                                > 0);
     }
 
     private Map<String, Object> evidence(MemberView leader, FormerIndex had) {
@@ -106,6 +125,8 @@ final class LossPart implements RaftRules.Part {
     }
 
     private static double index(MemberView member) {
-        return member.signals().get(Signal.COMMIT_INDEX);
+        double committed = member.signals().get(Signal.COMMIT_INDEX);
+        double applied = member.signals().get(Signal.APPLIED_INDEX);
+        return applied > committed ? applied : committed;
     }
 }

@@ -124,7 +124,11 @@ final class RevisionRules implements RaftRules.Part {
         double deficit = reference.signals().get(REVISION) - reading.signals().get(REVISION);
         boolean sameIndex =
                 reference.signals().get(APPLIED_INDEX) == reading.signals().get(APPLIED_INDEX);
-        if (deficit > 0) {
+        if (deficit > 0 && DiskSync.mayDelayGauges(reference.signals(), plan)) {
+            // In the middle of a batch, a member shows revisions that neither of its indexes covers yet. A slow disk
+            // takes two scrapes to show.
+            mismatches.computeIfPresent(pair, (key, mismatch) -> mismatch.confirmed ? mismatch : null);
+        } else if (deficit > 0) {
             boolean large = deficit > tolerance(member.pageBefore(), reading);
             mismatches.computeIfAbsent(pair, key -> new Mismatch()).add(reference.answeredAt(), deficit, large, plan);
         } else if (sameIndex) {

@@ -42,10 +42,12 @@ final class RewritePart implements RaftRules.Part {
     private Instant aboveUntil = Instant.MIN;
     private List<String> above = List.of();
 
-    /** The leader's index and the highest of its followers' when they were first seen above it. */
-    private double leaderIndexAtFirst;
-
+    /** The highest index of the followers when they were first seen above the leader. */
     private double followerIndexAtFirst;
+
+    private double leaderIndex;
+    /** How often the leader has advanced since then without reaching it. */
+    private int advances;
 
     /** Whether a slow disk would explain the followers' lead. */
     private boolean leaderMayBeSyncing;
@@ -127,17 +129,20 @@ final class RewritePart implements RaftRules.Part {
         if (readingsAbove == 0 || (commitsBeforeSync && index >= followerIndexAtFirst)) {
             readingsAbove = 0;
             aboveSince = reading.answeredAt();
-            leaderIndexAtFirst = index;
+            leaderIndex = index;
+            advances = 0;
             followerIndexAtFirst = highest;
         }
         readingsAbove++;
-        leaderMayBeSyncing = commitsBeforeSync && index == leaderIndexAtFirst;
+        advances += index > leaderIndex ? 1 : 0;
+        leaderIndex = index;
+        leaderMayBeSyncing = commitsBeforeSync && advances < DiskSync.PROVING_ADVANCES;
         aboveUntil = reading.answeredAt();
     }
 
     /**
      * An etcd leader announces a commit before its own disk has it, and seems to be behind its followers for as long as the fsync takes.
-     * Its next step then reaches their index, so only a leader that advances and still falls short has lost entries.
+     * Its next step then reaches their index, so only a leader that keeps advancing and still falls short has lost entries.
      */
     private boolean areAboveForLong() {
         Duration shown =

@@ -5,13 +5,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ProbePlan.Request;
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +70,17 @@ final class EtcdApi implements ProbePlan.Login, ProbePlan.MemberList {
             }
         }
         return urls;
+    }
+
+    @Override
+    public @Nullable List<URI> tlsPeerUrls(ProbeResult result) {
+        List<Peer> members = ProbeReport.of(result).members();
+        return members == null
+                ? null
+                : members.stream()
+                        .filter(Peer::usesTls)
+                        .map(peer -> URI.create(Objects.requireNonNull(peer.peerUrl())))
+                        .toList();
     }
 
     @Override

@@ -24,6 +24,7 @@ public final class EtcdDeriver implements Deriver {
             AlarmInference.REQUESTS,
             AlarmInference.APPLIES,
             KnownMembers.SEND_FAILURES,
+            EtcdMember.SNAPSHOT_SENDS,
             EtcdMember.VERSION);
 
     /** Initialized when the profile is loaded, so that Jackson is not first loaded on an event loop. */
@@ -57,8 +58,12 @@ public final class EtcdDeriver implements Deriver {
 
     @Override
     public MemberReading enrich(MemberReading reading, Look look, PageIndex page) {
+        double highestCommit = members.values().stream()
+                .mapToDouble(EtcdMember::commitIndex)
+                .max()
+                .orElse(0);
         return members.computeIfAbsent(reading.member(), name -> new EtcdMember(probesEnabled))
-                .enrich(reading, look.probe(), page);
+                .enrich(reading, look.probe(), page, highestCommit);
     }
 
     @Override

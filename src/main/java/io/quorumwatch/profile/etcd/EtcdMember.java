@@ -4,28 +4,43 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Alarm;
 import io.quorumwatch.bus.MemberStatus.Peer;
+import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.judge.raft.DiskSync;
 import io.quorumwatch.profile.reading.PageIndex;
+import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.ProbeResult;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the latest probe of one member with what its metrics show. */
 final class EtcdMember {
 
     static final String VERSION = "etcd_server_version";
+    static final String SNAPSHOT_SENDS = "etcd_network_snapshot_send_inflights_total";
+
+    /** After the sender has finished, the receiver still has to drain its socket, and to save and load the snapshot. */
+    private static final Duration SNAPSHOT_LOAD = Duration.ofSeconds(30);
 
     private static final String PROBES_DISABLED =
             "Probes are disabled, so voters and alarms may be missed. Remove 'probe-every: off'.";
 
     private final AlarmInference inference = new AlarmInference();
     private final KnownMembers knownMembers = new KnownMembers();
+    private final FsyncWait fsyncWait = new FsyncWait();
+    private final Map<String, Instant> snapshotSeenAt = new TreeMap<>();
     private final boolean probesEnabled;
+    private Signals previous = Signals.NONE;
     private @Nullable ProbeResult probe;
     private ProbeReport report = ProbeReport.NONE;
     private @Nullable String identity;
+    private @Nullable String peerUrl;
 
     /** The last role that was confirmed; null if none was. */
     private @Nullable Boolean learner;
@@ -36,7 +51,7 @@ final class EtcdMember {
         this.probesEnabled = probesEnabled;
     }
 
-    MemberReading enrich(MemberReading reading, @Nullable ProbeResult latest, PageIndex page) {
+    MemberReading enrich(MemberReading reading, @Nullable ProbeResult latest, PageIndex page, double highestCommit) {
         if (!Objects.equals(identity, reading.identity())) {
             identity = reading.identity();
             learner = null;
@@ -55,6 +70,14 @@ final class EtcdMember {
         if (report.members() != null) {
             signals.set(Signal.COMMITTEE_SIZE, Math.max(report.members().size(), knownIds.size()));
         }
+        signals.set(DiskSync.MEAN_SIGNAL, FsyncWait.meanSeconds(previous, reading.signals()));
+        previous = reading.signals();
+        signals.set(DiskSync.WAIT_SIGNAL, fsyncWait.update(reading, highestCommit));
+        List<PeerCertificate> certificates = latest == null ? List.of() : latest.peerCertificates();
+        PeerCertificate own = ownCertificate(certificates);
+        if (own != null && own.expiry() != null) {
+            signals.set("peer-certificate-wrong-name", own.wrongName() ? 1 : 0);
+        }
         MemberStatus status = new MemberStatus(
                 reading.status().connection(),
                 isLearner ? null : report.healthy(),
@@ -63,15 +86,42 @@ final class EtcdMember {
                 knownIds,
                 learner == null && !isLearner,
                 probeFoundAlarms || inferred.isEmpty() ? report.alarms() : inferred,
-                probesEnabled ? report.unavailable() : PROBES_DISABLED);
+                probesEnabled ? report.unavailable() : PROBES_DISABLED,
+                own,
+                certificates,
+                snapshotsTo(reading, page));
         return reading.with(signals.build(), status);
     }
 
+    /** As of the latest successful scrape; 0 if unknown. */
+    double commitIndex() {
+        return previous.has(Signal.COMMIT_INDEX) ? previous.get(Signal.COMMIT_INDEX) : 0;
+    }
+
+    private @Nullable PeerCertificate ownCertificate(List<PeerCertificate> certificates) {
+        return certificates.stream()
+                .filter(each -> each.url().equals(peerUrl))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private List<String> snapshotsTo(MemberReading reading, PageIndex page) {
+        for (Sample sample : page.samples(SNAPSHOT_SENDS)) {
+            String receiver = sample.labels().get("To");
+            if (receiver != null && sample.value() > 0) {
+                snapshotSeenAt.put(receiver, reading.answeredAt());
+            }
+        }
+        snapshotSeenAt.values().removeIf(at -> at.plus(SNAPSHOT_LOAD).isBefore(reading.answeredAt()));
+        return List.copyOf(snapshotSeenAt.keySet());
+    }
+
     private void acceptProbe(@Nullable ProbeResult latest) {
-        if (Objects.equals(latest, probe)) {
+        ProbeResult responses = latest == null ? null : new ProbeResult(latest.connection(), latest.responses());
+        if (Objects.equals(responses, probe)) {
             return;
         }
-        probe = latest;
+        probe = responses;
         report = latest == null ? ProbeReport.NONE : ProbeReport.of(latest);
         if (report.alarms() != null) {
             inference.reset();
@@ -82,6 +132,7 @@ final class EtcdMember {
         for (Peer peer : Objects.requireNonNullElse(report.members(), List.<Peer>of())) {
             if (peer.id().equals(identity)) {
                 learner = peer.learner();
+                peerUrl = peer.peerUrl();
             }
         }
     }

@@ -8,9 +8,12 @@ import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,10 @@ record ProbeReport(
 
     /** Matches {@code memberID:12 alarm:NOSPACE} in a status and {@code ALARM NOSPACE} in a health response. */
     private static final Pattern ALARM_TEXT = Pattern.compile("(?:memberID:(\\d+)\\s+)?(?:alarm:|ALARM )(\\w+)");
+
+    private static final Pattern PEER_URL =
+            Pattern.compile("https?://(?:\\w[\\w.-]{0,252}|\\[[0-9a-fA-F:.]{2,45}]):([1-9]\\d{0,4})");
+    private static final int MAX_PORT = 65_535;
 
     static ProbeReport of(ProbeResult probe) {
         Response listResponse = probe.responses().get(EtcdApi.MEMBERS.name());
@@ -88,9 +95,19 @@ record ProbeReport(
                 return null;
             }
             members.add(new Peer(
-                    id, member.path("name").asText(), member.path("isLearner").asBoolean()));
+                    id, member.path("name").asText(), member.path("isLearner").asBoolean(), peerUrl(member)));
         }
         return members.isEmpty() ? null : List.copyOf(members);
+    }
+
+    /** The URL ends up in connections and suggested commands, so anything but a plain host and port is dropped. */
+    private static @Nullable String peerUrl(JsonNode member) {
+        Matcher url = PEER_URL.matcher(member.path("peerURLs").path(0).asText());
+        try {
+            return url.matches() && Integer.parseInt(url.group(1)) <= MAX_PORT ? new URI(url.group()).toString() : null;
+        } catch (URISyntaxException malformed) {
+            return null;
+        }
     }
 
     private static @Nullable List<Alarm> alarms(JsonNode list, JsonNode status, JsonNode health) {

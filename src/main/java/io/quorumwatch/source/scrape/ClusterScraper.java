@@ -81,7 +81,7 @@ final class ClusterScraper extends VerticleBase {
         MemberClient.Factory clients = MemberClient.factory(connector, pools.join(pages), clock);
         Timers timers = Timers.of(vertx);
         MemberProber.Settings probes =
-                MemberProber.Settings.of(cluster, outlet.reader().probes(), connector, timers);
+                MemberProber.Settings.of(cluster, outlet.reader().probes(), connector, vertx, () -> cluster.members());
         WatchedMember.Shared shared =
                 new WatchedMember.Shared(clients, probes, cluster.pollEvery(), this::lookAgain, this::watchDeadlines);
         addMembers(shared);

@@ -2,14 +2,18 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,19 +36,36 @@ final class MemberProber {
     private static final int SERVICE_UNAVAILABLE = 503;
 
     /** What the probers of one cluster share. */
-    record Settings(Connector connector, ProbePlan plan, Duration interval, Duration timeout, Timers timers) {
+    record Settings(
+            Connector connector,
+            ProbePlan plan,
+            Duration interval,
+            Duration timeout,
+            Timers timers,
+            PeerCertificates peers) {
 
-        static Settings of(ClusterConfig cluster, ProbePlan plan, Connector connector, Timers timers) {
+        static Settings of(
+                ClusterConfig cluster,
+                ProbePlan plan,
+                Connector connector,
+                Vertx vertx,
+                Supplier<List<MemberConfig>> members) {
+            Timers timers = Timers.of(vertx);
             Duration timeout = Collections.max(List.of(MIN_TIMEOUT, cluster.scrapeTimeout()));
             Duration interval = cluster.options().probeEvery();
+            PeerCertificates peers = new PeerCertificates(
+                    url -> PeerHandshake.run(vertx, url, timeout),
+                    members,
+                    Objects.requireNonNullElse(interval, PeerCertificates.QUIET_INTERVAL));
             return interval == null || plan.requests().isEmpty()
                     ? new Settings(
                             connector,
                             ProbePlan.CONNECTION_ONLY,
                             cluster.options().reconnectEvery(),
                             timeout,
-                            timers)
-                    : new Settings(connector, plan, interval, timeout, timers);
+                            timers,
+                            peers)
+                    : new Settings(connector, plan, interval, timeout, timers, peers);
         }
     }
 
@@ -81,7 +102,12 @@ final class MemberProber {
 
     @Nullable
     ProbeResult latest() {
-        return latest;
+        return latest == null
+                ? null
+                : new ProbeResult(
+                        latest.connection(),
+                        latest.responses(),
+                        settings.peers().results());
     }
 
     /** Whether a probe shows more than the first scrape on a new connection does. */
@@ -100,6 +126,7 @@ final class MemberProber {
     /** Like {@link #probeSoon}, but the result counts even if the agent is overloaded. */
     Future<Void> refresh() {
         refreshRequested = true;
+        settings.peers().expedite(clock.wall());
         return probeSoon();
     }
 
@@ -107,6 +134,9 @@ final class MemberProber {
     void onScrape(@Nullable ScrapeFailure failure, boolean restarted) {
         boolean recovered = failure == null && (suspended || restarted);
         suspended = failure != null;
+        if (suspended || recovered) {
+            settings.peers().expedite(clock.wall());
+        }
         if (restarted || failure == ScrapeFailure.REFUSED) {
             latest = null;
         } else if (suspended && latest != null && latest.connection().failure() != null) {
@@ -187,6 +217,14 @@ final class MemberProber {
         }
         boolean changed = failed(result) != failed(latest) || (latest == null && addsInformation());
         latest = result;
+        ProbePlan.MemberList list = settings.plan().memberList();
+        List<URI> peerUrls = list == null || stopped ? null : list.tlsPeerUrls(result);
+        if (peerUrls != null) {
+            settings.peers().listed(peerUrls, clock.wall());
+        }
+        if (failed(result) && !stopped) {
+            settings.peers().expedite(clock.wall());
+        }
         if (changed) {
             onChange.run();
         }

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +29,18 @@ public record ProbePlan(
         this(requests, login, null);
     }
 
-    /** The request that lists a cluster's members. A running agent never connects to the URLs in it. */
+    /** The request that lists a cluster's members. A running agent sends no request to the URLs in it. */
     public interface MemberList {
 
         Request request();
 
         /** The client URLs that each member advertises, by member id. They are not validated. */
         Map<String, List<String>> urls(ProbeResult result);
+
+        /** The peer URLs that use TLS, each with a host and a port; null if the result has no member list. */
+        default @Nullable List<URI> tlsPeerUrls(ProbeResult result) {
+            return null;
+        }
     }
 
     /**

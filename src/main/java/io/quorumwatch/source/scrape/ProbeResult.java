@@ -1,7 +1,9 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberStatus.Connection;
+import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.ScrapeFailure;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -9,11 +11,19 @@ import org.jspecify.annotations.Nullable;
  * The uninterpreted result of one probe.
  *
  * @param responses by {@link ProbePlan.Request#name()}; requests after the first one without a response are not sent and have no entry
+ * @param peerCertificates the latest results for the peer ports of the whole cluster
  */
-public record ProbeResult(Connection connection, Map<String, Response> responses) {
+public record ProbeResult(
+        Connection connection, Map<String, Response> responses, List<PeerCertificate> peerCertificates) {
 
     public ProbeResult {
         responses = Map.copyOf(responses);
+        peerCertificates = List.copyOf(peerCertificates);
+    }
+
+    /** A result without peer certificates. */
+    public ProbeResult(Connection connection, Map<String, Response> responses) {
+        this(connection, responses, List.of());
     }
 
     /**

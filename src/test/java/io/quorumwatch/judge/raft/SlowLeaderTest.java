@@ -22,9 +22,12 @@ class SlowLeaderTest {
     }
 
     @Test
-    void aLeaderThatAdvancesAndStaysBehindHasLostEntries() {
+    void aLeaderThatKeepsAdvancingAndStaysBehindHasLostEntries() {
         run(10, 100, 200);
         run(2, 101, 200);
+        run(2, 102, 200);
+        assertThat(scene.said(HISTORY_REWRITTEN)).noneMatch(Verdict::firing);
+        run(2, 103, 200);
         scene.expect(HISTORY_REWRITTEN, VerdictState.FIRING);
     }
 

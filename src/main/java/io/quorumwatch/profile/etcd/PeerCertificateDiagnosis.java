@@ -1,0 +1,137 @@
+package io.quorumwatch.profile.etcd;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.MemberStatus.Peer;
+import io.quorumwatch.bus.MemberStatus.PeerCertificate;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.ObservedMember;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A certificate at a peer port that the other members reject, or soon will. Open links survive it, so it often shows after a restart. */
+public final class PeerCertificateDiagnosis implements Diagnosis {
+
+    private static final String INVALID = "peer-certificate-invalid";
+    private static final String CLIENT_EXPIRED = "certificate-expired";
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        for (MemberCase member : file.members()) {
+            MemberEntries.of(file.state(), member.name()).filter(Peer::usesTls).ifPresent(entry -> {
+                hypotheses.add(invalid(file, member, entry, now));
+                expiring(member, entry, now).ifPresent(hypotheses::add);
+            });
+        }
+        return hypotheses;
+    }
+
+    @Override
+    public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
+        MemberCase member = file.member(other.subject());
+        if (member == null) {
+            return List.of();
+        }
+        if (other.cause().equals(CLIENT_EXPIRED)) {
+            Instant expiry = scrapedExpiry(member);
+            boolean onlyPeer =
+                    other.required().stream().allMatch(Fact::isTrue) && (expiry == null || expiry.isAfter(now));
+            return List.of(new Fact(
+                    Truth.of(onlyPeer), () -> "only the peer certificate of " + member.name() + " has expired"));
+        }
+        return JoinDiagnosis.FROM_SILENCE.contains(other.cause())
+                ? MemberEntries.of(file.state(), member.name())
+                        .filter(Peer::usesTls)
+                        .map(entry -> List.of(cannotRejoin(file, member, entry, now)))
+                        .orElse(List.of())
+                : List.of();
+    }
+
+    static boolean anyInvalid(CaseFile file, Instant now) {
+        return results(file).anyMatch(certificate -> certificate.invalidAt(now));
+    }
+
+    private static Hypothesis invalid(CaseFile file, MemberCase member, Peer entry, Instant now) {
+        PeerCertificate checked = results(file)
+                .filter(each -> each.url().equals(entry.peerUrl()) && each.expiry() != null)
+                .findFirst()
+                .orElse(null);
+        String subject = "the certificate of " + member.name() + " at " + entry.peerUrl();
+        List<Fact> required = new ArrayList<>();
+        List<Fact> supporting = List.of();
+        if (checked != null && checked.invalidAt(now)) {
+            required.add(new Fact(
+                    Truth.TRUE,
+                    () -> subject
+                            + (checked.wrongName()
+                                    ? " does not name that host"
+                                    : " expired at " + Fact.time(checked.expiry()))));
+            supporting = required;
+        } else {
+            required.add(cannotRejoin(file, member, entry, now));
+            if (checked != null) {
+                required.add(new Fact(
+                        Truth.UNKNOWN,
+                        () -> "whether its peers trust " + subject + ", whose name and dates are valid"));
+            }
+        }
+        return new Hypothesis(
+                INVALID,
+                member.name(),
+                required,
+                supporting,
+                List.of(),
+                () -> JoinDiagnosis.step(INVALID, member, entry));
+    }
+
+    private static Fact cannotRejoin(CaseFile file, MemberCase member, Peer entry, Instant now) {
+        return Fact.of(
+                entry.started() && !member.seenUp() && JoinDiagnosis.listensAlone(file, member, entry, now),
+                () -> member.name() + " has started and accepts connections, but no peer has a link to it at "
+                        + entry.peerUrl(),
+                () -> member.name() + " is not locked out by its peers");
+    }
+
+    /** The general step of {@code certificate-expiring} would point to the scraped port. */
+    private static Optional<Hypothesis> expiring(MemberCase member, Peer entry, Instant now) {
+        MemberReading reading = member.page();
+        Instant expiry = reading == null ? null : reading.status().certificateExpiry();
+        if (expiry == null || !expiry.isAfter(now) || expiry.equals(scrapedExpiry(member))) {
+            return Optional.empty();
+        }
+        String cause = Condition.CERTIFICATE_EXPIRING.key();
+        Fact fact = new Fact(
+                Truth.TRUE, () -> "the peer certificate of " + member.name() + " expires at " + Fact.time(expiry));
+        return Optional.of(new Hypothesis(
+                cause,
+                member.name(),
+                List.of(fact),
+                List.of(),
+                List.of(),
+                () -> JoinDiagnosis.step(cause + ".peer", member, entry).with("expires_at", Fact.time(expiry))));
+    }
+
+    private static @Nullable Instant scrapedExpiry(MemberCase member) {
+        MemberReading reading = member.page();
+        MemberStatus.Connection connection =
+                reading == null ? null : reading.status().connection();
+        return connection == null ? null : connection.certificateExpiry();
+    }
+
+    private static Stream<PeerCertificate> results(CaseFile file) {
+        return file.state().members().stream()
+                .filter(ObservedMember::up)
+                .flatMap(member -> member.status().peerCertificates().stream());
+    }
+}

@@ -1,0 +1,116 @@
+package io.quorumwatch.source.scrape;
+
+import io.quorumwatch.bus.MemberStatus.PeerCertificate;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.UrlHost;
+import io.vertx.core.Future;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the certificates at the peer ports of one cluster. The member lists come from the network, so only the hosts of configured
+ * members are contacted. The results are shared by all probes: a member with a bad peer certificate often responds to no scrape. Used from
+ * one event loop only.
+ */
+final class PeerCertificates {
+
+    /** The server logs every abandoned handshake, so a cluster without faults is checked rarely. */
+    static final Duration QUIET_INTERVAL = Duration.ofMinutes(5);
+
+    /** A result outlasts a restart of its member or a network fault, but not a port that stays closed to the agent. */
+    static final Duration RETENTION = Duration.ofMinutes(15);
+
+    private static final int MAX_PORTS = 32;
+
+    private static final class Port {
+        private @Nullable PeerCertificate result;
+        private Instant listedAt = Instant.MIN;
+        private Instant startedAt = Instant.MIN;
+        private Instant readAt = Instant.MIN;
+        private boolean running;
+    }
+
+    private final Function<URI, Future<PeerCertificate>> handshake;
+    private final Supplier<List<MemberConfig>> members;
+    private final Duration probeInterval;
+    private final Map<URI, Port> ports = new TreeMap<>();
+    private Instant urgentAt = Instant.MIN;
+
+    PeerCertificates(
+            Function<URI, Future<PeerCertificate>> handshake,
+            Supplier<List<MemberConfig>> members,
+            Duration probeInterval) {
+        this.handshake = handshake;
+        this.members = members;
+        this.probeInterval = probeInterval;
+    }
+
+    /** Stores the URLs of one member's list. Lists can differ, so a URL is dropped only when none has had it for a while. */
+    void listed(List<URI> urls, Instant now) {
+        ports.values()
+                .removeIf(port ->
+                        port.listedAt.plus(probeInterval.multipliedBy(3)).isBefore(now));
+        for (URI url : urls) {
+            if (ports.size() < MAX_PORTS || ports.containsKey(url)) {
+                ports.computeIfAbsent(url, key -> new Port()).listedAt = now;
+            }
+        }
+        checkDue(now);
+    }
+
+    /** Asks for new results, because a member fails or restart advice is needed. No port is checked twice in one probe interval. */
+    void expedite(Instant now) {
+        urgentAt = now;
+        checkDue(now);
+    }
+
+    List<PeerCertificate> results() {
+        return ports.values().stream()
+                .flatMap(port -> Stream.ofNullable(port.result))
+                .toList();
+    }
+
+    private void checkDue(Instant now) {
+        ports.forEach((url, port) -> {
+            boolean urgent = urgentAt.isAfter(port.startedAt) || (port.result != null && port.result.invalidAt(now));
+            Duration interval = urgent || probeInterval.compareTo(QUIET_INTERVAL) > 0 ? probeInterval : QUIET_INTERVAL;
+            if (!port.running && (!port.startedAt.plus(interval).isAfter(now) || port.startedAt.isAfter(now))) {
+                check(url, port, now);
+            }
+        });
+    }
+
+    private void check(URI url, Port port, Instant now) {
+        port.startedAt = now;
+        if (members.get().stream().noneMatch(member -> isDirectlyAt(member, url))) {
+            port.result = PeerCertificate.skipped(url.toString(), "no member is scraped directly at that host");
+            return;
+        }
+        port.running = true;
+        var unused = handshake.apply(url).onSuccess(result -> {
+            port.running = false;
+            if (result.expiry() != null) {
+                port.readAt = now;
+            }
+            if (result.expiry() != null || port.readAt.plus(RETENTION).isBefore(now)) {
+                port.result = result;
+            }
+        });
+    }
+
+    private static boolean isDirectlyAt(MemberConfig member, URI url) {
+        URI metrics = member.metrics();
+        return metrics != null
+                && member.access().client().proxy() == null
+                && Objects.requireNonNull(UrlHost.host(url)).equalsIgnoreCase(UrlHost.host(metrics));
+    }
+}

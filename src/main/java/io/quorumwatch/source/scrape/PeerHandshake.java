@@ -1,0 +1,103 @@
+package io.quorumwatch.source.scrape;
+
+import io.netty.util.NetUtil;
+import io.quorumwatch.bus.MemberStatus.PeerCertificate;
+import io.quorumwatch.config.UrlHost;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.TrustOptions;
+import java.net.URI;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the certificate at a peer port. The handshake is abandoned as soon as the server has shown its certificate, so the agent sends
+ * neither credentials nor data, and needs no client certificate where the server demands one.
+ */
+final class PeerHandshake {
+
+    private static final int DNS_NAME = 2;
+    private static final int IP_ADDRESS = 7;
+
+    private PeerHandshake() {}
+
+    /** The future completes within the timeout and never fails. */
+    static Future<PeerCertificate> run(Vertx vertx, URI url, Duration timeout) {
+        String host = Objects.requireNonNull(UrlHost.host(url)).replaceAll("[\\[\\]]", "");
+        Collector collector = new Collector();
+        NetClient client = vertx.createNetClient(new NetClientOptions()
+                .setSsl(true)
+                .setTrustOptions(TrustOptions.wrap(collector))
+                .setHostnameVerificationAlgorithm("")
+                .setConnectTimeout((int) timeout.toMillis()));
+        return client.connect(UrlHost.port(url), host)
+                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .transform(ended -> {
+                    var unused = client.close();
+                    X509Certificate certificate = collector.leaf;
+                    return Future.succeededFuture(
+                            certificate == null
+                                    ? PeerCertificate.skipped(
+                                            url.toString(), "the agent gets no TLS handshake from that port")
+                                    : describe(url.toString(), host, certificate));
+                });
+    }
+
+    static PeerCertificate describe(String url, String host, X509Certificate certificate) {
+        // Members that generate their own certificates verify neither names nor dates.
+        if (certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal())) {
+            return PeerCertificate.skipped(url, "it is self-signed, so its peers may not verify it");
+        }
+        try {
+            Collection<List<?>> names = Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
+            boolean matches =
+                    names.stream().anyMatch(name -> matches(host, (Integer) name.get(0), String.valueOf(name.get(1))));
+            return new PeerCertificate(url, certificate.getNotAfter().toInstant(), !matches, null);
+        } catch (CertificateParsingException malformed) {
+            return PeerCertificate.skipped(url, "its subject alternative names cannot be parsed");
+        }
+    }
+
+    /** RFC 6125 without the fallback to the common name. The JDK has no public API for this. */
+    static boolean matches(String host, int type, String name) {
+        byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
+        if (address != null) {
+            return type == IP_ADDRESS && Arrays.equals(address, NetUtil.createByteArrayFromIpAddressString(name));
+        }
+        String plain = host.replaceFirst("\\.$", "");
+        return type == DNS_NAME
+                && (name.equalsIgnoreCase(plain) || name.equalsIgnoreCase(plain.replaceFirst("^[^.]+", "*")));
+    }
+
+    /** Keeps the server's certificate and trusts nothing. */
+    private static final class Collector implements X509TrustManager {
+        private volatile @Nullable X509Certificate leaf;
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+            leaf = chain[0];
+            throw new CertificateException("only the certificate was needed");
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+            throw new CertificateException("not a server");
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+}
