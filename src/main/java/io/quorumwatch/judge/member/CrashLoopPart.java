@@ -46,6 +46,7 @@ final class CrashLoopPart {
 
     private WatchPlan plan;
     private final Map<String, StartLedger> starts = new HashMap<>();
+    private final Map<String, String> identities = new HashMap<>();
     private final Set<String> followed = new HashSet<>();
     private final Set<String> paged = new HashSet<>();
     private final StartLines startLines = new StartLines();
@@ -57,6 +58,7 @@ final class CrashLoopPart {
     void change(WatchPlan changed, Set<String> members) {
         plan = changed;
         starts.keySet().retainAll(members);
+        identities.keySet().retainAll(members);
         followed.retainAll(members);
         paged.retainAll(members);
         startLines.keepOnly(members);
@@ -69,8 +71,12 @@ final class CrashLoopPart {
     }
 
     void read(MemberReading reading) {
+        boolean replaced = isReplacement(reading);
+        if (replaced) {
+            starts.remove(reading.member());
+        }
         StartLedger known = ledger(reading.member());
-        if (reading.restarted()) {
+        if (reading.restarted() && !replaced) {
             known.seen(reading.answeredAt());
         }
         if (reading.seen()) {
@@ -84,6 +90,16 @@ final class CrashLoopPart {
         } else if (wasAccepted(reading.failure())) {
             known.accepted(reading.answeredAt());
         }
+    }
+
+    /** Where ids come from a member list, a new one means that the member was removed and added again. Elsewhere each start may have one. */
+    private boolean isReplacement(MemberReading reading) {
+        String identity = reading.identity();
+        if (identity == null || !plan.catalogue().has("membership-list")) {
+            return false;
+        }
+        String previous = identities.put(reading.member(), identity);
+        return previous != null && !previous.equals(identity);
     }
 
     /** A timeout proves nothing: the network may have dropped a refusal. */

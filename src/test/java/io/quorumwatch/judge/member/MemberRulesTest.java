@@ -332,6 +332,26 @@ class MemberRulesTest {
     }
 
     @Test
+    void aNewIdEndsACrashLoopOnlyWhereIdsComeFromAMemberList() {
+        Scene listed = Scene.cluster(3);
+        listed.useRulesOf("etcd");
+        for (Scene each : List.of(scene, listed)) {
+            each.actor(2).isKnownAs("old");
+            for (int start = 0; start < 3; start++) {
+                each.run(30);
+                each.actor(2).restarts();
+            }
+            each.run(5);
+            each.expectFiring(CRASH_LOOP, "server-2", Severity.PAGE);
+            each.actor(2).restarts();
+            each.actor(2).isKnownAs("new");
+            each.run(90);
+        }
+        scene.expectFiring(CRASH_LOOP, "server-2", Severity.PAGE);
+        listed.expect(CRASH_LOOP, "server-2", VerdictState.OK);
+    }
+
+    @Test
     void twoStartsInTenMinutesWarnAndThreeInThirtyPage() {
         scene.run(10);
         scene.actor(2).restarts();
