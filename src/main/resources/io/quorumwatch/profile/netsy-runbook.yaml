@@ -1,5 +1,6 @@
 diagnoses:
   - io.quorumwatch.profile.netsy.NodeDiagnosis
+  - io.quorumwatch.profile.netsy.DegradedDiagnosis
   - io.quorumwatch.profile.netsy.PrimaryDiagnosis
 
 symptoms:
@@ -50,16 +51,34 @@ causes:
       progress, {restart}.
   node-self-degraded:
     summary: A node has marked itself degraded. Until it is restarted, it neither counts towards the quorum nor can become Primary.
-    when: [member-degraded]
-    explains: [quorum-margin, leader-absent, election-fruitless, primary-elections-failing, progress]
-    log-events: [self-degraded, state-changed]
+    explains: [member-degraded, quorum-margin, leader-absent, election-fruitless, primary-elections-failing, progress]
     remedy:
       - if: [object-storage-behind]
         step: >-
           {log:flush|object_storage}. Do not restart it until its records are in object storage.
+      - if: [detail.only_the_elector, leader-absent]
+        step: Only the Elector is degraded. It does not recover by itself, so {restart}.
+      - if: [detail.only_the_elector]
+        step: >-
+          Only the Elector is degraded. It does not recover by itself, but restarting it can take the Primary down. When a write outage is
+          acceptable, pause writes and {restart}. Then check for degraded nodes again.
+      - if: [detail.other_nodes]
+        step: >-
+          A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}. Continue with
+          {detail.other_nodes}, one node at a time. The Elector goes last, because its restart can take the Primary down.
+      - A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}.
+  bootstrap-failed:
+    summary: A node could not load its data at startup, and exits.
+    explains: [member-down, crash-loop, member-booting, local-db-rebuilt, connectivity, leader-absent, election-fruitless,
+               primary-elections-failing, progress]
+    before: member-stopped
+    remedy:
+      - if: [detail.integrity_error]
+        step: >-
+          {member} logged "bootstrap failed" with an integrity error: it cannot load records that are not yet in object storage. Pause
+          writes and wait until netsy_primary_chunk_buffer_records is 0 on the Primary. {start}.
       - >-
-        A degraded node does not recover by itself, so {restart}. Take one node at a time and the Elector last, because restarting the
-        Elector also takes the Primary down. Pause writes if you can, to avoid a gap in its data.
+        {member} logged "bootstrap failed". To read the error, {log:bootstrap failed}, and fix it before the next start.
   loading-stuck:
     summary: A node does not finish loading.
     explains: [member-booting, connectivity, leader-absent, election-fruitless, primary-elections-failing, progress]

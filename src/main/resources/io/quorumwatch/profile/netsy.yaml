@@ -86,6 +86,10 @@ group-signals:
   receipt-delay: [{metrics: [netsy_replica_receipt_age_seconds], how: derived}]
   cluster-size: [{metrics: [netsy_info], how: derived}]
   uptime: [{metrics: [netsy_process_start_time_seconds], how: derived}]
+  # Seconds since the process last rebuilt its database.
+  rebuild-age: [{metrics: [netsy_state_health, netsy_local_db_rebuilds_total], how: derived}]
+  # The age of the chunk buffer on the active Primary, and 0 elsewhere. A drained node can keep a record that it never flushes.
+  flush-wait: [{metrics: [netsy_state_primary, netsy_primary_chunk_buffer_age_seconds], how: derived}]
 
   # Primary only.
   replication-streams: [{metrics: [netsy_primary_replication_streams], by-one-member: true}]
@@ -148,6 +152,8 @@ limits:
   raft-lag-entries: 1000
   # Below this error rate there are too few requests for a meaningful share.
   proposals-failed-per-second: 0.1
+  # The chunk buffer is flushed after one minute.
+  flush-overdue-seconds: {default: 70}
 
 rules:
   member-degraded: {value: degraded, above: 0, when: in-group}
@@ -248,7 +254,7 @@ rules:
     concern: member
     value: registration-seconds
     above: 10s
-    when: [&started-recently {value: uptime, below: 10m}]
+    when: [{value: uptime, below: 10m}]
     summary: "{member} was slow to register with the Elector"
     description: Registration took more than {threshold} seconds when the node started.
   registration-retrying:
@@ -265,12 +271,12 @@ rules:
     when: elector
     summary: The Elector deregistered an unresponsive node
     description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped.
-  # A process rebuilds at most once, often before its first scrape, so a rate would miss it.
+  # Brief, because a rebuild is also how a gap is repaired.
   local-db-rebuilt:
     concern: member
     value: database-rebuilds
     above: 0
-    when: [*started-recently]
+    when: [{value: rebuild-age, below: 1m}]
     summary: "{member} rebuilt its local database"
     description: The node discarded its database at startup and loaded it again from object storage.
 
@@ -348,16 +354,24 @@ restart-advice:
     - signal: consecutive-storage-errors
       of: any
       message: Writes to object storage are failing, so committed records may exist only on the nodes.
+    - signal: flush-wait
+      of: any
+      above: flush-overdue-seconds
+      message: The Primary's flush to object storage is overdue, so committed records exist only on the nodes.
     - signal: elector
       only-with-leader: true
       message: "{member} is the Elector. Restarting it also takes the Primary down and can leave the Replicas degraded."
+  warn:
+    - signal: leads
+      message: The Replicas can degrade when they lose the Primary, and then each needs a restart too.
+    - message: Pause writes first, because a node that restarts under writes can miss records or fail to start.
   repair:
     - signal: degraded
       conditions: [replica-data-gap]
       despite:
         [member-degraded, replica-data-gap, member-down, member-booting, lead-change-stuck, quorum-margin, quorum-lost, leader-absent,
          election-fruitless, primary-elections-failing, replicas-ineligible, replica-receipts-stale, quorum-rollbacks, peer-retry-pressure,
-         proposals-failing, proxy-requests-failing, server-registry-incomplete, node-deregistered]
+         proposals-failing, proxy-requests-failing, server-registry-incomplete, node-deregistered, bond-flapping]
 
 log-fields:
   stage: [stage]
@@ -377,6 +391,7 @@ logs:
 
   loading-stage-started: [{message: loading_stage_started}]
   loading-stage-completed: [{message: loading_stage_completed}]
+  bootstrap-failed: [{message: bootstrap failed}]
   loading-restarted: [{message: loading_restarted}]
   database-rebuild: [{message: local_db_rebuild_started}, {message: local_db_rebuild_completed}]
   catch-up-started: [{message: backfilling chunk files}, {message: no chunk files found for backfill}]

@@ -37,7 +37,7 @@ class NetsyRecordingsTest {
         elector-restart | 60 | node-self-degraded | 3 | elector heartbeat failed | restart dev-node-3
         first-start-sync | 65 | primary-node-count-stale | 1 | enough healthy Replicas | new election
         primary-kill | 72 | member-stopped | 2 | refuse | start it
-        primary-kill | 80 | node-self-degraded | 1,3 | primary heartbeat failed | restart dev-node-1
+        primary-kill | 80 | node-self-degraded | 1,3 | primary heartbeat failed | restart dev-node-3
         replica-restart | 70 | replica-data-gap | 3 | committed_revision=98 | between 85 and 98
         replicas-down | 70 | member-stopped | 2,3 | refuse | Failover is impossible
         rolling-restart | 115 | replica-data-gap | 2,3 | committed_revision=319 | Then restart dev-node-

@@ -34,6 +34,7 @@ public final class NetsyDeriver implements Deriver {
     private final Map<String, String> clusterIds = new HashMap<>();
 
     private final Map<String, StorageErrors> storageErrors = new HashMap<>();
+    private final Map<String, Rebuilds> rebuilds = new HashMap<>();
     private final int configuredSize;
     private int memberCount;
     private @Nullable String learnedId;
@@ -53,6 +54,7 @@ public final class NetsyDeriver implements Deriver {
         NetsyPage said = NetsyPage.of(page, now);
         if (restarted) {
             storageErrors.remove(member);
+            rebuilds.remove(member);
         }
         if (!isOurs(member, said.clusterId())) {
             streams.forget(member);
@@ -91,7 +93,13 @@ public final class NetsyDeriver implements Deriver {
         }
         signals.set("cluster-size", size);
         signals.set("required-receipts", said.requiredReceipts(size));
-        signals.set("uptime", now.getEpochSecond() - NetsyPage.sum(page, "netsy_process_start_time_seconds"));
+        double uptime = now.getEpochSecond() - NetsyPage.sum(page, "netsy_process_start_time_seconds");
+        signals.set("uptime", uptime);
+        signals.set(
+                "rebuild-age",
+                rebuilds.computeIfAbsent(member, name -> new Rebuilds())
+                        .age(NetsyPage.sum(page, "netsy_local_db_rebuilds_total"), uptime, now));
+        signals.set("flush-wait", said.active() ? NetsyPage.sum(page, "netsy_primary_chunk_buffer_age_seconds") : 0);
         signals.set(
                 "receipt-delay", streams.receiptDelay(NetsyPage.sum(page, "netsy_replica_receipt_age_seconds"), now));
         return signals;
@@ -125,6 +133,7 @@ public final class NetsyDeriver implements Deriver {
         learnedId = clusterIds.containsValue(learnedId) ? learnedId : null;
         streams.keepOnly(members);
         storageErrors.keySet().retainAll(members);
+        rebuilds.keySet().retainAll(members);
         memberCount = members.isEmpty() ? memberCount : members.size();
     }
 }

@@ -17,10 +17,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Faults of a single node that no condition proves by itself: stuck loading, and a Primary that object storage took down. */
+/** Faults of a single node that no condition proves by itself: stuck loading, a failed start, and a Primary that object storage took down. */
 public final class NodeDiagnosis implements Diagnosis {
 
     private static final String LOADING = "loading-stuck";
+    private static final String BOOTSTRAP = "bootstrap-failed";
     private static final String STORAGE = "object-storage-failing";
 
     /** A restarted node normally loads within a few seconds. */
@@ -38,6 +39,7 @@ public final class NodeDiagnosis implements Diagnosis {
                     List.of(),
                     () -> Step.of(LOADING, node).with("stage", stage(node))));
             hypotheses.add(stoppedByStorage(node));
+            hypotheses.add(failedStart(node));
         }
         return hypotheses;
     }
@@ -45,9 +47,46 @@ public final class NodeDiagnosis implements Diagnosis {
     @Override
     public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
         MemberCase node = file.member(other.subject());
-        boolean lessSpecific =
-                other.cause().equals(Cause.MEMBER_NEVER_JOINED) || other.cause().equals(Cause.MEMBER_RESTARTED);
-        return node != null && lessSpecific ? List.of(stuckLoading(node, now)) : List.of();
+        if (node == null) {
+            return List.of();
+        }
+        return switch (other.cause()) {
+            case Cause.MEMBER_NEVER_JOINED, Cause.MEMBER_RESTARTED ->
+                List.of(stuckLoading(node, now), bootstrapFailed(node));
+            case Cause.MEMBER_STOPPED, LOADING, "local-db-rebuilt" -> List.of(bootstrapFailed(node));
+            default -> List.of();
+        };
+    }
+
+    private static Hypothesis failedStart(MemberCase node) {
+        List<Fact> proof = new ArrayList<>(List.of(bootstrapFailed(node)));
+        proof.addAll(logged(node, BOOTSTRAP));
+        LogEvent failure = node.events().lastEvent(BOOTSTRAP);
+        String error = failure == null ? null : failure.field("error");
+        Step step = Step.of(BOOTSTRAP, node);
+        return new Hypothesis(
+                BOOTSTRAP,
+                node.name(),
+                proof,
+                proof,
+                List.of(),
+                () -> error != null && error.contains("integrity") ? step.with("integrity_error", true) : step);
+    }
+
+    /** Holds until the node has loaded, so that a supervisor's next attempt does not hide the failure. */
+    private static Fact bootstrapFailed(MemberCase node) {
+        LogEvent failure = node.events().lastEvent(BOOTSTRAP);
+        LogEvent loaded = node.events().lastEvent("catch-up-finished");
+        MemberReading last = node.page();
+        boolean failed = failure != null
+                && (loaded == null || loaded.at().isBefore(failure.at()))
+                && (last == null
+                        || !last.signals().isTrue(Signal.IN_GROUP)
+                        || last.askedAt().isBefore(failure.at()));
+        return Fact.of(
+                failed,
+                () -> "the last start of " + node.name() + " failed",
+                () -> "no start of " + node.name() + " has failed since it last loaded");
     }
 
     private static Fact stuckLoading(MemberCase node, Instant now) {

@@ -1,0 +1,68 @@
+package io.quorumwatch.profile.netsy;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Nodes that have marked themselves degraded. They share one step, which restarts them in a safe order: the Elector last. */
+public final class DegradedDiagnosis implements Diagnosis {
+
+    private static final String CAUSE = "node-self-degraded";
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<MemberCase> restartOrder = file.committee().stream()
+                .filter(node -> node.signal(Signal.DEGRADED) == 1 && node.signal(Signal.IN_GROUP) == 1)
+                .sorted(Comparator.comparing(DegradedDiagnosis::isElector).thenComparing(MemberCase::name))
+                .toList();
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        for (Verdict symptom : file.verdicts().symptoms(Condition.MEMBER_DEGRADED)) {
+            MemberCase node = file.member(symptom.subject());
+            if (node == null) {
+                continue;
+            }
+            List<Fact> proof = new ArrayList<>();
+            proof.add(Fact.of(
+                    restartOrder.contains(node),
+                    () -> node.name() + " has reported itself degraded since " + Fact.time(symptom.since()),
+                    () -> node.name() + " no longer reports itself degraded"));
+            proof.addAll(NodeDiagnosis.logged(node, "self-degraded"));
+            hypotheses.add(new Hypothesis(
+                    CAUSE,
+                    node.name(),
+                    proof,
+                    symptom.firing() ? proof : List.of(),
+                    List.of(),
+                    () -> step(restartOrder.isEmpty() ? List.of(node) : restartOrder),
+                    new Hypothesis.Reach(null, null, null, !symptom.firing())));
+        }
+        return hypotheses;
+    }
+
+    private static Step step(List<MemberCase> restartOrder) {
+        MemberCase first = restartOrder.get(0);
+        Step step = Step.of(CAUSE, first);
+        if (restartOrder.size() == 1) {
+            return isElector(first) ? step.with("only_the_elector", true) : step;
+        }
+        List<String> others = restartOrder.stream()
+                .skip(1)
+                .map(node -> (isElector(node) ? "the Elector " : "") + node.name())
+                .toList();
+        return step.with("other_nodes", Fact.list(others));
+    }
+
+    private static boolean isElector(MemberCase node) {
+        return node.signal(Signal.ELECTOR) == 1;
+    }
+}
