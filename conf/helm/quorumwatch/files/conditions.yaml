@@ -38,7 +38,7 @@ zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-
   discovery-slow, attestation-expiring, attestation-refused, member-down, connections-failing,
   certificate-expiring, member-booting, member-hung, crash-loop, resources-outside-baseline,
   traffic-outside-baseline, universe-incident, escalation, watcher-blind, cluster-not-ready,
-  rival-leader]
+  rival-leader, participants-low]
 zksync: [member-down, connections-failing, certificate-expiring, member-booting, component-affected,
   member-unready, data-diverged, sync-behind, watcher-blind, cluster-not-ready, chain-unavailable,
   component-stalled, node-rolled-back]

@@ -569,6 +569,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: Object storage is more than 50000 revisions behind the Primary{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: These revisions are committed but exist only in the nodes' local databases. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchParticipantsLow
+        expr: quorumwatch:condition_firing:alerting{condition="participants-low"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Rounds have far fewer participants than usual{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'The median of the last 11 rounds is far below that of the last hour, which shrinks the anonymity set. A lasting level becomes the baseline within 30 minutes. Check the publishers: that they are running, log "sealed envelope" and reach the aggregator. To count the registered clients, run `curl -s URL | grep zipnet_client_registry_size`. If the lower level is intended, the warning ends by itself within 30 minutes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchParticipantsZero
         expr: quorumwatch:condition_firing:alerting{condition="participants-zero"}
         labels:

@@ -16,7 +16,7 @@ public enum Fault implements Word {
     KILL(
             Needs.MEMBER,
             "Kill a server; its port refuses connections",
-            "member-down immediately, a new leader within 4 s, round-stall until the server is back"),
+            "member-down immediately, a new leader within 4 s, quorum-margin and round-stall until the server is back"),
     /** The process ends and starts again after the downtime: its counters begin anew and it catches up (section 3.4). */
     RESTART(
             Needs.MEMBER,
@@ -29,12 +29,12 @@ public enum Fault implements Word {
     PAUSE(
             Needs.MEMBER,
             "Freeze a server; it accepts connections but does not respond",
-            "member-down (timeouts), a new leader, and briefly leader-multiple after it resumes"),
+            "member-down (timeouts), member-not-serving, a new leader, round-stall, and briefly leader-multiple after it resumes"),
     /** Two sides that do not hear each other. Both get a leader and both go on committing (sections 3.4 and 10.6). */
     PARTITION(
             Needs.SIDE,
             "Isolate the given servers; each side elects a leader",
-            "partition, leader-multiple, history-diverging and round-stall"),
+            "bond-missing, partition, quorum-margin, member-not-serving, leader-multiple, history-diverging and round-stall"),
     /**
      * The links between two members only. Between followers nothing happens in Raft (section 10.10). Between the leader and a follower
      * there may be two stable leaders, of which the old one cannot commit (section 3.4, partial cut).
@@ -42,7 +42,7 @@ public enum Fault implements Word {
     CUT(
             Needs.LINK,
             "Cut the link between two servers",
-            "bond-missing on both servers; leader-multiple if one of them is the leader"),
+            "bond-missing and partition, caused by link-cut; leader-multiple if one of them is the leader"),
     /**
      * The member's ticket for the committee expires and is not renewed: all others end their bonds to it within a second, it elects itself
      * and commits alone for ever (section 10.7). The collections' groups ask for no ticket and are not touched.
@@ -50,7 +50,7 @@ public enum Fault implements Word {
     EXPIRE_TICKET(
             Needs.MEMBER,
             "Expire a server's attestation ticket; its peers reject it",
-            "attestation-refused, leader-multiple, history-diverging and round-stall"),
+            "attestation-refused, bond-missing, partition, member-not-serving, leader-multiple, history-diverging and round-stall"),
     /** The page is right but comes late and in drops, after any sensible deadline. The committee itself is not disturbed. */
     SLOW(Needs.MEMBER, "Slow down a server's metrics endpoint", "member-down (timeouts); the committee stays healthy"),
     /**
@@ -76,7 +76,7 @@ public enum Fault implements Word {
     HALF_BOND(
             Needs.LINK,
             "Drop a bond that both servers still report as active",
-            "leader-multiple if one of them is the leader, with no bond reported missing"),
+            "bond-missing and partition, caused by link-cut"),
     /** The aggregator's process ends. The leader keeps opening rounds, and none gets an aggregate. */
     KILL_AGGREGATOR(Needs.NOTHING, "Kill the aggregator", "member-down and round-stall, caused by aggregator-stopped"),
     /** The aggregator serves metrics but forwards nothing. */

@@ -109,6 +109,8 @@ conditions:
   # Without a round period nothing says how soon work is due.
   commit-frozen: {warning: 30s}
   catalog-shift: on
+  # There is no fixed quorum, so one lost bond can be enough for a second leader.
+  partition: {summary: "The {term:cluster} is partitioned, or a {term:link} between running {term:members} is down"}
   discovery-slow:
     blind-spot: "Export the mosaik_discovery metrics, or configure a log source for each member (logs: journal, gateway, file or push)."
   attestation-refused: on

@@ -5,7 +5,7 @@ diagnoses:
   - io.quorumwatch.profile.mosaik.EscalationDiagnosis
 
 symptoms:
-  rounds: {roles: [aggregator]}
+  rounds: {conditions: [participants-low], roles: [aggregator]}
   discovery: {conditions: [clients-missing], roles: [aggregator, client]}
 
 causes:
@@ -57,6 +57,15 @@ causes:
     explains: [rounds]
     remedy: >-
       {log:submitted partial|partial|error|panicked}. If it does not resume, {restart}.
+
+  participants-dropped:
+    summary: Many clients have stopped taking part in rounds.
+    when: [participants-low]
+    likelihood: likely
+    explains: [clients-missing, traffic-outside-baseline]
+    remedy: >-
+      Check the publishers: that they are running, log "sealed envelope" and reach the aggregator. To count the registered clients,
+      {metric:zipnet_client_registry_size}. If the lower level is intended, the warning ends by itself within 30 minutes.
 
   # Escalations.
   duplicate-client:

@@ -15,6 +15,7 @@ parameters:
 
 # A server joins the committee's group and one group per collection: at least Broadcasts, ClientRegistry and ServerRegistry.
 deriver: {name: mosaik, min-groups-per-instance: 4}
+java-rules: [io.quorumwatch.profile.mosaik.ParticipationRules]
 verbose-logs: "Start {member} with RUST_LOG=info,zipnet_node=debug,mosaik=debug."
 
 charts:
@@ -63,9 +64,29 @@ conditions:
     blind-spot: "Export zipnet_rounds_finalized_total, or configure a log source for each member (logs: journal, gateway, file or push)."
   round-slow: *rounds
   participants-zero:
-    blind-spot: "Configure a log source for each member (logs: journal, gateway, file or push). Only the 'round finalized' line has the participants."
+    blind-spot: &participants "Configure a log source for each member (logs: journal, gateway, file or push). Only the 'round finalized' line has the participants."
   # Back to the catalogue's hold, which is made of the round's period and deadline.
   commit-frozen: on
+
+limits:
+  participants-low-share: {default: 0.5}
+  # With fewer participants, a few idle clients would halve a round.
+  participants-low-min-baseline: {default: 10}
+
+rules:
+  participants-low:
+    concern: round
+    for: {warning: 2m, clear-after: 1m}
+    summary: Rounds have far fewer participants than usual
+    description: >-
+      The median of the last 11 rounds is far below that of the last hour, which shrinks the anonymity set. A lasting level becomes the
+      baseline within 30 minutes.
+    blind-spot: *participants
+
+restart-advice:
+  ignore: [participants-low]
+  warn:
+    - {roles: [committee, aggregator], message: "Rounds stop while {member} is down."}
 
 # The phrases of zipnet's operator documentation. The wording around them is not documented.
 logs:

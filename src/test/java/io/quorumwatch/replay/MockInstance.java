@@ -28,6 +28,7 @@ final class MockInstance extends VirtualWatch {
 
     Progress progress = Progress.FINALIZED;
     int clientBundles = 4;
+    int participants = 4;
     int serverBundles = 3;
     String isolated = "";
     final Set<String> stopped = new HashSet<>();
@@ -82,7 +83,7 @@ final class MockInstance extends VirtualWatch {
         step(Progress.FORWARDED, "aggregator", "aggregator: forwarded aggregate");
         step(Progress.FINALIZED, "server-1", "SubmitAggregate");
         SERVERS.forEach(server -> step(Progress.FINALIZED, server, "submitted partial"));
-        SERVERS.forEach(server -> step(Progress.FINALIZED, server, "round finalized participants=4"));
+        SERVERS.forEach(server -> step(Progress.FINALIZED, server, "round finalized participants=" + participants));
         finalized += progress == Progress.FINALIZED ? 1 : 0;
     }
 

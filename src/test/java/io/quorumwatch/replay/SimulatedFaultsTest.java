@@ -44,6 +44,7 @@ class SimulatedFaultsTest {
         Incident incident = watch.latest().values().iterator().next();
         assertThat(incident.resolved()).as("%s", incident).isFalse();
         assertThat(incident.firstCause().cause()).as("%s", incident.causes()).isEqualTo(cause);
+        assertThat(fault.expectation()).as("the demo announces what fires").contains(watch.fired());
         watch.committee().heal();
         watch.watchFor(CALM);
         assertThat(watch.latest().values()).as("after").allMatch(Incident::resolved);

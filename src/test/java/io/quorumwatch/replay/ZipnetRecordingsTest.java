@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
@@ -60,6 +61,15 @@ class ZipnetRecordingsTest {
     @ValueSource(strings = {"more-clients", "rolling-restart"})
     void staysQuiet(String name) {
         assertThat(replay(name).fired()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"server-2", "aggregator"})
+    void aSafeRestartSaysThatRoundsStop(String member) {
+        RestartAdvice advice = replay("more-clients").adviceAt(Replayed.END, member);
+
+        assertThat(advice.safe()).isTrue();
+        assertThat(advice.message()).contains("Rounds stop while " + member + " is down.");
     }
 
     @ParameterizedTest

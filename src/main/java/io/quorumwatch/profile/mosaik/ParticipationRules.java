@@ -1,0 +1,96 @@
+package io.quorumwatch.profile.mosaik;
+
+import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ClusterView;
+import io.quorumwatch.judge.Evidence;
+import io.quorumwatch.judge.Findings;
+import io.quorumwatch.judge.Rules;
+import io.quorumwatch.time.Instants;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Evaluates {@code participants-low}: the latest rounds have far fewer participants than those of the last hour. */
+public final class ParticipationRules implements Rules {
+
+    private static final String BASELINE = "baseline_participants";
+
+    private final ConditionSpec condition;
+    private final ParticipationHistory history;
+    private final Set<String> followed = new HashSet<>();
+
+    /** The baseline of an alert from before an agent restart. It applies for as long as the lost history would have kept it. */
+    private double restoredBaseline;
+
+    private Instant restoredUntil = Instant.MIN;
+
+    public ParticipationRules(WatchPlan plan) {
+        condition = plan.catalogue().require("participants-low");
+        history = new ParticipationHistory(plan.terms().roundPeriod());
+    }
+
+    @Override
+    public Concern concern() {
+        return condition.concern();
+    }
+
+    @Override
+    public boolean hearsEvents() {
+        return true;
+    }
+
+    @Override
+    public void hear(ClusterView view, LogEvent event) {
+        if (event.kind() == EventKind.LOG_LOST) {
+            followed.remove(event.member());
+        } else if (view.plan().inCommittee(event.member())) {
+            followed.add(event.member());
+            if (event.kind() == EventKind.ROUND_FINALIZED) {
+                // A server whose clock is ahead must not mask the rounds of the others.
+                history.add(Instants.earlier(event.at(), event.readAt()), event.number("participants"));
+            }
+        }
+    }
+
+    @Override
+    public void resume(Verdict before, Instant now) {
+        if (condition.isOf(before) && before.firing() && before.evidence().containsKey(BASELINE)) {
+            restoredBaseline = before.number(BASELINE);
+            restoredUntil = before.since().plus(ParticipationHistory.WINDOW.dividedBy(2));
+        }
+    }
+
+    @Override
+    public void change(WatchPlan plan, Set<String> members) {
+        followed.retainAll(members);
+    }
+
+    @Override
+    public void assess(Instant now, ClusterView view, Findings findings) {
+        double recent = history.recent();
+        if (followed.isEmpty() || Double.isNaN(recent)) {
+            UnknownReason reason = followed.isEmpty() ? UnknownReason.NO_SIGNAL : UnknownReason.NEEDS_TIME;
+            findings.reportUnknown(condition, null, reason, Map::of);
+            return;
+        }
+        double baseline = Math.max(history.baseline(), now.isBefore(restoredUntil) ? restoredBaseline : 0);
+        Supplier<Map<String, Object>> evidence = () -> new Evidence()
+                .number("recent_participants", recent)
+                .number(BASELINE, baseline)
+                .get();
+        if (baseline >= view.plan().limit("participants-low-min-baseline")
+                && recent < baseline * view.plan().limit("participants-low-share")) {
+            findings.reportTrue(condition, null, now, evidence);
+        } else {
+            findings.reportFalse(condition, null, evidence);
+        }
+    }
+}
