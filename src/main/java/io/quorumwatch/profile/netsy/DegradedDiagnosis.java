@@ -21,12 +21,17 @@ public final class DegradedDiagnosis implements Diagnosis {
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Verdict> symptoms = file.verdicts().symptoms(Condition.MEMBER_DEGRADED);
+        // The condition outlasts a repair by its recovery period, so the latest scrape overrules it.
         List<MemberCase> restartOrder = file.committee().stream()
-                .filter(node -> node.signal(Signal.DEGRADED) == 1 && node.signal(Signal.IN_GROUP) == 1)
+                .filter(node ->
+                        symptoms.stream().anyMatch(symptom -> node.name().equals(symptom.subject())))
+                .filter(node ->
+                        node.answers() && node.signal(Signal.DEGRADED) != 0 && node.signal(Signal.IN_GROUP) != 0)
                 .sorted(Comparator.comparing(DegradedDiagnosis::isElector).thenComparing(MemberCase::name))
                 .toList();
         List<Hypothesis> hypotheses = new ArrayList<>();
-        for (Verdict symptom : file.verdicts().symptoms(Condition.MEMBER_DEGRADED)) {
+        for (Verdict symptom : symptoms) {
             MemberCase node = file.member(symptom.subject());
             if (node == null) {
                 continue;
