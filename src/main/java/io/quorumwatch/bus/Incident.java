@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param conditions its conditions, the loudest first, then the oldest
  * @param causes its causes, the likeliest first, then those that are over; never empty: the last resort is {@link RankedCause#UNKNOWN}
  * @param resolution why it was resolved; null while it is open, and when an older agent resolved it
+ * @param impact what it means for clients; null once it is resolved, for the agent's own incidents, and from an older agent
  */
 public record Incident(
         String watched,
@@ -33,7 +34,8 @@ public record Incident(
         Severity severity,
         List<IncidentCondition> conditions,
         List<RankedCause> causes,
-        @Nullable Resolution resolution)
+        @Nullable Resolution resolution,
+        @Nullable Impact impact)
         implements BusMessage {
 
     private static final DateTimeFormatter ID_TIME =
@@ -42,6 +44,21 @@ public record Incident(
     public Incident {
         conditions = List.copyOf(conditions);
         causes = List.copyOf(causes);
+    }
+
+    /** An incident without an impact. */
+    public Incident(
+            String watched,
+            String id,
+            IncidentState state,
+            Instant at,
+            Instant openedAt,
+            @Nullable Instant resolvedAt,
+            Severity severity,
+            List<IncidentCondition> conditions,
+            List<RankedCause> causes,
+            @Nullable Resolution resolution) {
+        this(watched, id, state, at, openedAt, resolvedAt, severity, conditions, causes, resolution, null);
     }
 
     /** An incident without a resolution reason. */
@@ -60,7 +77,8 @@ public record Incident(
 
     /** The same, with something else having just happened to it. */
     public Incident in(IncidentState happened) {
-        return new Incident(watched, id, happened, at, openedAt, resolvedAt, severity, conditions, causes, resolution);
+        return new Incident(
+                watched, id, happened, at, openedAt, resolvedAt, severity, conditions, causes, resolution, impact);
     }
 
     /** Returns this incident resolved because its cluster was removed. */
@@ -85,12 +103,14 @@ public record Incident(
 
     /** Returns this incident under its cluster's new name. The id stays. */
     public Incident renamed(String cluster) {
-        return new Incident(cluster, id, state, at, openedAt, resolvedAt, severity, conditions, causes, resolution);
+        return new Incident(
+                cluster, id, state, at, openedAt, resolvedAt, severity, conditions, causes, resolution, impact);
     }
 
     /** Returns this incident with other causes. */
     public Incident withCauses(List<RankedCause> ranked) {
-        return new Incident(watched, id, state, at, openedAt, resolvedAt, severity, conditions, ranked, resolution);
+        return new Incident(
+                watched, id, state, at, openedAt, resolvedAt, severity, conditions, ranked, resolution, impact);
     }
 
     /** Returns the id of an incident that opens at this time. */

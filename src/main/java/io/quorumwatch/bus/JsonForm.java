@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     name: status, reason (left out when ready), since, age_ms (at generated_at), critical, details (left out when empty)</td></tr>
  * <tr><td>{@link LogEvent}</td><td>kind ("event"), at, read_at, watched, member, role, event (its {@link LogEvent#name()}), fields (an
  *     object), line</td></tr>
- * <tr><td>{@link Incident}</td><td>kind ("incident"), at, watched, id, state, opened_at, resolved_at, resolution, severity, conditions (keys, the loudest
+ * <tr><td>{@link Incident}</td><td>kind ("incident"), at, watched, id, state, opened_at, resolved_at, resolution, impact (service, members; or null), severity, conditions (keys, the loudest
  *     first, each once), findings (condition, subject, severity, since, firing, flapping, held_back_by: its {@link HeldBackBy#word()}, or null),
  *     causes (cause, likelihood, subjects, for, against, unknown, next)</td></tr>
  * <tr><td>{@link AgentDoubt}</td><td>kind ("doubt"), at, until, pages_after, reason, lost_ms</td></tr>

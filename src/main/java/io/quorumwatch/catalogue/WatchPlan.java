@@ -325,6 +325,12 @@ public final class WatchPlan {
         return catalogue().availability(key);
     }
 
+    /** Whether the cluster stops serving without a majority. */
+    public boolean needsQuorum() {
+        return timing(Condition.QUORUM_LOST) != null
+                && availability(Condition.QUORUM_LOST.key()) == Availability.NOT_READY;
+    }
+
     /** The texts of conditions, with this cluster's thresholds and terms. */
     public ConditionText text() {
         return new ConditionText(this);

@@ -31,6 +31,7 @@ final class IncidentText {
         out.println(colour.of(incident.path("severity").asText()) + "  "
                 + incident.path("watched").asText() + "  " + present(findings.standing()) + "  ["
                 + incident.path("id").asText() + "]");
+        impact("    ", incident);
         if (findings.standing().stream().anyMatch(IncidentText::isFlapping)) {
             out.println("    flapping: the incident stays open until the cluster has been stable");
         }
@@ -54,6 +55,7 @@ final class IncidentText {
         out.println("incident " + incident.path("id").asText());
         out.println("  cluster   " + incident.path("watched").asText());
         out.println("  severity  " + colour.of(incident.path("severity").asText()));
+        impact("  impact    ", incident);
         JsonNode resolved = incident.path("resolved_at");
         out.println("  opened    " + incident.path("opened_at").asText()
                 + (resolved.isNull() ? ", still open" : ", resolved " + resolved.asText())
@@ -82,6 +84,13 @@ final class IncidentText {
             facts("unknown", cause.path("unknown"));
             out.println("   next     " + cause.path("next").asText());
             rank++;
+        }
+    }
+
+    private void impact(String prefix, JsonNode incident) {
+        JsonNode summary = incident.path("impact").path("summary");
+        if (summary.isTextual()) {
+            out.println(prefix + summary.asText());
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -171,7 +172,9 @@ final class IncidentRules {
                         .sorted(Comparator.comparing(IncidentCondition::severity)
                                 .reversed())
                         .toList(),
-                List.copyOf(causes.values()));
+                List.copyOf(causes.values()),
+                null,
+                content.impact());
     }
 
     private static boolean exceeds(Incident one, Incident other) {
@@ -207,6 +210,7 @@ final class IncidentRules {
     private static List<Object> essentials(Incident incident) {
         return List.of(
                 incident.severity(),
+                Optional.ofNullable(incident.impact()),
                 firing(incident)
                         .map(each -> Arrays.asList(each.topic(), each.severity(), each.heldBackBy(), each.flapping()))
                         .collect(Collectors.toSet()),
@@ -226,7 +230,9 @@ final class IncidentRules {
                 null,
                 content.severity(),
                 content.conditions(),
-                content.causes());
+                content.causes(),
+                null,
+                content.impact());
     }
 
     /** Times identify changes, so they must survive JSON and increase even if the agents' clocks differ. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.LogEvent;
@@ -170,7 +171,7 @@ public final class IncidentLifecycle {
     /**
      * Evaluates the cluster.
      *
-     * @return the incident if it opened, resolved, or changed in its conditions, severity, ranking or choice of next step; otherwise null.
+     * @return the incident if it opened, resolved, or changed in its conditions, severity, impact, ranking or choice of next step; otherwise null.
      *     The evidence of {@link #open()} is updated either way.
      */
     public @Nullable Incident evaluate(Instant now) {
@@ -213,7 +214,9 @@ public final class IncidentLifecycle {
                 severity,
                 conditions.published(),
                 // Keeping the old list when nothing changed spares the garbage collector.
-                before != null && before.causes().equals(causes) ? before.causes() : causes);
+                before != null && before.causes().equals(causes) ? before.causes() : causes,
+                null,
+                ImpactRule.of(file.state(), readiness, now));
         boolean changed = before != null && (differs(before, current) || finder.adviceChanged());
         open = changed ? current.in(IncidentState.CHANGED) : current;
         return before == null || changed ? open : null;
@@ -248,7 +251,16 @@ public final class IncidentLifecycle {
     private static boolean differs(Incident before, Incident after) {
         return before.severity() != after.severity()
                 || !before.conditions().equals(after.conditions())
+                || !reach(before).equals(reach(after))
                 || !ranking(before).equals(ranking(after));
+    }
+
+    /** The impact without the members' reasons, which change too often to be worth a journal entry. */
+    private static List<Object> reach(Incident incident) {
+        Impact impact = incident.impact();
+        return impact == null
+                ? List.of()
+                : List.of(impact.service(), impact.members().keySet());
     }
 
     private static List<List<Object>> ranking(Incident incident) {

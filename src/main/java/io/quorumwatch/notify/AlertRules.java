@@ -224,7 +224,9 @@ final class AlertRules {
                 conditions,
                 causes.isEmpty()
                         ? incident.causes()
-                        : incident.causes().stream().filter(causes::contains).toList());
+                        : incident.causes().stream().filter(causes::contains).toList(),
+                null,
+                incident.impact());
     }
 
     private static IncidentCondition atMost(Severity limit, IncidentCondition condition) {

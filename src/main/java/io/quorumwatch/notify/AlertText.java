@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.HeldBackBy;
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
@@ -47,7 +48,9 @@ final class AlertText {
                 .map(each -> context.conditions().summary(each) + (each.flapping() ? ", flapping" : ""))
                 .collect(Collectors.joining("; "));
         SortedMap<String, String> annotations = new TreeMap<>(context.links(content, first));
-        annotations.put("summary", content.watched() + (first == null ? "" : ": " + symptoms));
+        Impact impact = content.impact();
+        String opening = impact == null ? content.watched() + ": " : impact.describe(content.watched()) + " Symptoms: ";
+        annotations.put("summary", first == null ? content.watched() : opening + symptoms);
         annotations.put("description", first == null ? "" : context.conditions().description(first));
         annotations.put("cause", first == null ? "" : describe(cause));
         annotations.put("evidence", String.join("; ", cause.supporting()));

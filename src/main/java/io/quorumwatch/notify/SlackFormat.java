@@ -28,13 +28,13 @@ final class SlackFormat implements MessageFormat {
                 : (first ? "Firing" : "Updated") + " (" + alert.severity().word() + ")";
         List<Object> blocks = new ArrayList<>();
         blocks.add(Map.of("type", "header", "text", plain(status + ": " + incident.watched(), MAX_HEADER)));
+        addSection(blocks, "Summary", text.get("summary"));
         addSection(blocks, "Status", text.get("status"));
         addSection(blocks, "Cause", text.get("cause"));
         if (!incident.resolved()) {
             addSection(blocks, "Next step", text.get("next"));
             addSection(blocks, "Evidence", text.get("evidence"));
         }
-        addSection(blocks, "Symptoms", text.get("summary"));
         blocks.add(Map.of("type", "context", "elements", footer(alert, text)));
         return Map.of(
                 "text", escape(PlainText.fit(status + ": " + text.get("summary"), MAX_PREVIEW)),

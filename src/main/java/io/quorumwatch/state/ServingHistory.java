@@ -134,7 +134,7 @@ record ServingHistory(
         }
         Timing election = cluster.plan().timing(Condition.LEADER_ABSENT);
         return election == null
-                || since.isAfter(cluster.lastElection().plus(PROBE_TIMEOUT))
+                || now.isAfter(cluster.lastElection().plus(CLIENT_TIMEOUT))
                 || !now.isBefore(since.plus(election.first()));
     }
 

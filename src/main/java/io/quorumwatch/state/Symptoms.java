@@ -4,7 +4,6 @@ import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -74,8 +73,7 @@ final class Symptoms {
             return false;
         }
         if (signals.isTrue(Signal.LEADS)) {
-            return plan.timing(Condition.QUORUM_LOST) != null
-                    && plan.availability(Condition.QUORUM_LOST.key()) == Availability.NOT_READY
+            return plan.needsQuorum()
                     && signals.get(Signal.BONDS) + 1 < cluster.membership().majority();
         }
         ObservedMember leader = cluster.soleLeader(now);

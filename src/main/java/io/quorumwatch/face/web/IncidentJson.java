@@ -1,5 +1,6 @@
 package io.quorumwatch.face.web;
 
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.JsonForm;
@@ -17,6 +18,10 @@ final class IncidentJson {
 
     static JsonObject full(Incident incident, @Nullable WatchPlan plan) {
         JsonObject json = new JsonObject(JsonForm.of(incident)).copy();
+        Impact impact = incident.impact();
+        if (impact != null) {
+            json.getJsonObject("impact").put("summary", impact.describe(incident.watched()));
+        }
         if (plan != null) {
             for (int i = 0; i < incident.conditions().size(); i++) {
                 IncidentCondition finding = incident.conditions().get(i);

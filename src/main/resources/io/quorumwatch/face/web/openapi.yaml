@@ -866,6 +866,14 @@ components:
         opened_at: {type: string, format: date-time}
         resolved_at: {type: [string, "null"], format: date-time}
         resolution: {enum: [recovered, removed, null], description: "Why it was resolved. Null while it is open, and if an older agent resolved it."}
+        impact:
+          type: [object, "null"]
+          description: What it means for clients. Null once it is resolved, for the agent's own incidents, and from an older agent.
+          required: [service, members]
+          properties:
+            service: {enum: [serving, not_serving, data_at_risk, unknown]}
+            members: {type: object, description: The reason of each member that does not serve., additionalProperties: {type: string}}
+            summary: {type: string}
         severity: {enum: [info, warning, page, critical]}
         conditions: {type: array, items: {type: string}, description: "Distinct condition keys, most severe first."}
         findings:

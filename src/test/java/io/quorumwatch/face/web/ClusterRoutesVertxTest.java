@@ -15,6 +15,7 @@ import io.quorumwatch.desk.health.Saying;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -47,11 +48,53 @@ class ClusterRoutesVertxTest {
     }
 
     @Test
+    void aMemberIsReadyOnlyWhileItIsKnownToServe() throws Exception {
+        String path = "/health/acme/members/server-2";
+        assertThat(site.get(path).statusCode()).isEqualTo(200);
+        assertThat(site.json(path)).isEqualTo(new JsonObject("""
+                {"cluster":"acme","member":"server-2","schema_version":1,"since":"2026-05-01T12:00:00.000Z","state":"serving"}
+                """));
+        assertThat(site.get("/health/acme/members/nobody").statusCode()).isEqualTo(404);
+        assertThat(site.get("/health/other/members/server-2").statusCode()).isEqualTo(404);
+
+        site.clock.forward(Duration.ofSeconds(4));
+        assertThat(site.get(path).statusCode()).isEqualTo(503);
+        assertThat(site.json(path).getString("state")).isEqualTo("unknown");
+
+        ledger.hear(Reading.of("server-2").failed(ScrapeFailure.REFUSED));
+        site.clock.forward(Duration.ofSeconds(-4));
+        show();
+        assertThat(site.get(path).statusCode()).isEqualTo(503);
+        assertThat(site.json(path).getString("reason")).isEqualTo("down");
+    }
+
+    @Test
+    void aProbeWithAnUnknownParameterKeepsItsStatusAndNamesTheMemberRoute() throws Exception {
+        for (String path : List.of(
+                "/health",
+                "/health/acme",
+                "/health/acme/leader",
+                "/health/acme/members/server-1",
+                "/readyz",
+                "/livez")) {
+            for (String query : List.of("?member=server-1", "?pretty&member=server-1")) {
+                assertThat(site.get(path + query).statusCode())
+                        .as(path)
+                        .isEqualTo(site.get(path).statusCode());
+                assertThat(site.json(path + query).getString("warning")).contains("/health/{cluster}/members/{member}");
+            }
+            assertThat(site.json(path + "?pretty").fieldNames()).doesNotContain("warning");
+        }
+    }
+
+    @Test
     void listsTheClusters() throws Exception {
         JsonObject all = site.json("/api/v1/clusters");
         assertThat(all.getString("status")).isEqualTo("ready");
         assertThat(all.getString("generated_at")).isEqualTo("2026-05-01T12:00:00.000Z");
         JsonObject cluster = all.getJsonArray("clusters").getJsonObject(0);
+        assertThat(cluster.getJsonObject("serving").fieldNames()).hasSize(4);
+        cluster.remove("serving");
         assertThat(cluster).isEqualTo(new JsonObject("""
                         {"critical":true,"failure_tolerance":1,"findings":{"firing":0,"pending":0,"unknown":0},
                          "leaders":["server-1"],"looked":true,"members":{"total":4,"up":3},"name":"acme","profile":"zipnet",
@@ -79,7 +122,8 @@ class ClusterRoutesVertxTest {
         assertThat(cluster.getJsonArray("members").getJsonObject(0)).isEqualTo(new JsonObject("""
                         {"answered_at":"2026-05-01T12:00:00.000Z","asked_at":"2026-05-01T12:00:00.000Z","error":null,"failure":"refused",
                          "group":null,"identity":null,"last_seen_at":null,"name":"aggregator","network":null,"role":"aggregator",
-                         "signals":{},"state":"unknown","up":false,"address":null,"in_group":false}
+                         "signals":{},"state":"unknown","up":false,"address":null,"in_group":false,
+                         "serving":{"since":"2026-05-01T12:00:00.000Z","state":"unknown"}}
                         """));
         JsonObject leader = cluster.getJsonArray("members").getJsonObject(1);
         assertThat(leader.getString("state")).isEqualTo("leader");

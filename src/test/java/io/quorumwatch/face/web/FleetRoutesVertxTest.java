@@ -91,6 +91,7 @@ class FleetRoutesVertxTest {
         for (String path : List.of(
                 "/api/v1/clusters",
                 "/api/v1/blind-spots",
+                "/health/acme/members/server-2",
                 CLUSTER + "?pretty",
                 CLUSTER + "/rounds",
                 CLUSTER + "/charts",
@@ -146,6 +147,7 @@ class FleetRoutesVertxTest {
         watchedBy();
 
         assertThat(cli("status").out()).contains("NOT READY  acme  no agent has current data");
+        assertThat(c.get("/health/acme/members/server-2").statusCode()).isEqualTo(503);
         CliHarness.Ended advice = cli("safe-to-restart acme server-2");
         assertThat(advice.code()).isEqualTo(3);
         assertThat(advice.err()).contains("no agent that watches this cluster is available");

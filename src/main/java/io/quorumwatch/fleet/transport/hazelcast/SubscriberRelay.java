@@ -1,7 +1,6 @@
 package io.quorumwatch.fleet.transport.hazelcast;
 
 import io.quorumwatch.bus.Addresses;
-import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Origin;
@@ -18,6 +17,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryContext;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Republishes the agent's health, incidents and verdicts on the fleet's bus and answers health requests there. It runs on the clustered
+ * Republishes the agent's health, incidents, serving states and verdicts on the fleet's bus and answers health requests there. It runs on the clustered
  * Vert.x instance. Agents do not subscribe to these addresses, so nothing crosses the network without a subscriber.
  */
 final class SubscriberRelay extends VerticleBase {
@@ -89,6 +89,8 @@ final class SubscriberRelay extends VerticleBase {
             unsentHealth.set(report);
         } else if (body instanceof Incident incident && address.equals(Addresses.INCIDENT)) {
             enqueue(address, incident);
+        } else if (body instanceof JsonObject members && address.startsWith(Addresses.members(""))) {
+            enqueue(address, members);
         } else {
             for (Verdict verdict : VerdictBatches.contents(address, body)) {
                 if (verdict.firing() || verdict.state() != verdict.previous()) {
@@ -98,7 +100,7 @@ final class SubscriberRelay extends VerticleBase {
         }
     }
 
-    private void enqueue(String address, BusMessage body) {
+    private void enqueue(String address, Object body) {
         if (queue.tryAcquire()) {
             context.runOnContext(now -> write(address, body).onComplete(written -> queue.release()));
         } else {
@@ -116,7 +118,7 @@ final class SubscriberRelay extends VerticleBase {
     }
 
     /** Ignores failures: usually there is no subscriber. */
-    private Future<Void> write(String address, BusMessage body) {
+    private Future<Void> write(String address, Object body) {
         return vertx.eventBus().publisher(address, options()).write(body).otherwiseEmpty();
     }
 
