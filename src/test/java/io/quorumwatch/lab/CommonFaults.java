@@ -137,8 +137,9 @@ public final class CommonFaults {
         });
     }
 
+    /** With much more loss, TCP backs off until the link is simply cut. */
     private static Undo lossy(Cluster cluster, Host host) {
-        return cluster.testbed().drop(List.of(host), cluster.testbed().others(List.of(host)), 35);
+        return cluster.testbed().drop(List.of(host), cluster.testbed().others(List.of(host)), 20);
     }
 
     /** The cluster is given twice the load that the link can carry. */

@@ -60,7 +60,7 @@ final class LiveAgent implements AutoCloseable {
         watches.put(cluster, watch);
         if (agent == null) {
             // The optimising compiler would take a CPU from the clusters for minutes.
-            agent = AgentProcess.run(configuration(), "-XX:TieredStopAtLevel=1");
+            agent = AgentProcess.run(configuration(), "-XX:TieredStopAtLevel=1 -XX:-UsePerfData");
             polling = Time.repeat(POLL, this::pollAll);
         } else {
             reload();
@@ -159,7 +159,9 @@ final class LiveAgent implements AutoCloseable {
                     .map(JsonNode::asText)
                     .toList();
             Status status = new Status(
-                    Time.now(), response.status(), (body.path("status").asText() + " " + reasons).strip());
+                    Time.now(),
+                    response.status(),
+                    (body.path(body.has("state") ? "state" : "status").asText() + " " + reasons).strip());
             synchronized (this) {
                 status.appendTo(changes);
             }

@@ -40,9 +40,9 @@ final class TrialFiles {
     static Score score(Path trial, SystemUnderTest system, boolean replay) {
         try {
             Truth truth = JSON.readValue(trial.resolve(Truth.FILE).toFile(), Truth.class);
-            Observed observed = replay
-                    ? Replayed.observe(trial, truth)
-                    : JSON.readValue(trial.resolve(Observed.FILE).toFile(), Observed.class);
+            Observed live = JSON.readValue(trial.resolve(Observed.FILE).toFile(), Observed.class);
+            // A machine that made the agent lag also disturbed the recording.
+            Observed observed = replay ? Replayed.observe(trial, truth, live.lagging()) : live;
             return Scorer.score(truth, observed, system::acceptedCauses);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -31,7 +31,7 @@ public final class Replayed {
 
     private Replayed() {}
 
-    public static Observed observe(Path recording, Truth truth) throws IOException {
+    public static Observed observe(Path recording, Truth truth, int lagging) throws IOException {
         List<Status> health = new ArrayList<>();
         Map<String, List<Status>> members = new TreeMap<>();
         List<AdviceChange> advice = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class Replayed {
             IncidentChange.of(incident.at().toEpochMilli(), JSON.valueToTree(JsonForm.of(incident)))
                     .appendTo(incidents);
         }
-        return new Observed(health, members, incidents, sample(advice, truth), messages.size(), 0);
+        return new Observed(health, members, incidents, sample(advice, truth), messages.size(), lagging);
     }
 
     /** The advice for every member in each second, and at each restart. */
