@@ -24,13 +24,17 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Scrapes members once with the agent's own client. Blocks the calling thread. */
 final class OneShotScraper implements AutoCloseable {
 
-    /** Added to the scrape timeouts, for startup and for a busy host. */
+    /** Added to the scrape timeouts, for a busy host. */
     private static final Duration SLACK = Duration.ofSeconds(10);
+
+    /** Starting is mostly class loading, which a busy host slows down without limit. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     record Scrape(Look result, Duration took) {}
 
@@ -50,12 +54,13 @@ final class OneShotScraper implements AutoCloseable {
                 (result, bytes, took) -> ended.add(new Scrape(result, took)),
                 ScrapeSettings.forVersion(Version.TEXT),
                 clock);
-        long deadline =
-                clock.nanos() + SingleLooks.longest(clusters).plus(SLACK).toNanos();
         String unused = AgentRun.await(
                 vertx.deployVerticle(scrapes),
-                SLACK,
-                failure -> CommandFailure.failed("cannot start scraping: " + failure));
+                START_TIMEOUT,
+                failure -> CommandFailure.failed("cannot start scraping: "
+                        + (failure instanceof TimeoutException ? "timed out; this host may be overloaded" : failure)));
+        long deadline =
+                clock.nanos() + SingleLooks.longest(clusters).plus(SLACK).toNanos();
         long expected = clusters.stream()
                 .flatMap(cluster -> cluster.members().stream())
                 .filter(member -> member.metrics() != null)
