@@ -3,6 +3,7 @@ package io.quorumwatch.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.integration.kubernetes.SidecarExample;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.browser.Browser;
 import io.quorumwatch.testing.process.AlertmanagerServer;
@@ -51,10 +52,18 @@ class FirstAlertIT {
                     Waiting.LIMIT,
                     () -> assertThat(tutorial.run("quorumwatch status", 0)).contains("kv"));
 
+            URI agent = tutorial.server(9745);
+            awaitReadiness("etcd-2", agent, true);
+
             tutorial.run("kill -9", 0);
             JsonNode alert = awaitAlertAsPrinted(tutorial);
             System.out.println(tutorial.run("quorumwatch explain", 0));
             assertLinksOpen(alert);
+            awaitReadiness("etcd-2", agent, false);
+            awaitReadiness("etcd-1", agent, true);
+            assertThat(SidecarExample.passes("readinessProbe", "misspelt", agent))
+                    .isFalse();
+            assertThat(SidecarExample.passes("livenessProbe", "etcd-2", agent)).isTrue();
             assertThat(tutorial.run("quorumwatch safe-to-restart", 1)).contains("etcd-1");
             Eventually.passes(
                     "the second receiver has the alert",
@@ -67,7 +76,22 @@ class FirstAlertIT {
 
             tutorial.run("kill $(cat", 0);
             assertThat(tutorial.blocksNotRun()).isEmpty();
+            Eventually.passes(
+                    "the agent has stopped",
+                    Waiting.LIMIT,
+                    () -> assertThat(SidecarExample.passes("livenessProbe", "etcd-1", agent))
+                            .isFalse());
+            assertThat(SidecarExample.passes("readinessProbe", "etcd-1", agent)).isFalse();
         }
+    }
+
+    /** The sidecar example's probe is checked here, because it needs the same cluster and fault. */
+    private static void awaitReadiness(String pod, URI agent, boolean ready) {
+        Eventually.passes(
+                "readiness of " + pod,
+                Waiting.LIMIT,
+                () -> assertThat(SidecarExample.passes("readinessProbe", pod, agent))
+                        .isEqualTo(ready));
     }
 
     /** The tutorial's configuration ends with its list of Alertmanagers. */

@@ -56,6 +56,9 @@ class ApiServerIT {
             installsAndUpgradesToAFleet();
             enforcesRestrictedPodSecurity();
             acceptsThePatchedEtcdPod();
+            assertThat(dryRun(SidecarExample.manifests()))
+                    .contains("statefulset.apps/etcd created")
+                    .doesNotContain("Warning");
         }
     }
 

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.Agents;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.generate.AlertRules;
 import io.quorumwatch.generate.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
@@ -62,6 +65,32 @@ class ShippedFilesTest {
 
         assertThat(config.http().host()).isEqualTo(probe.path("host").asText());
         assertThat(config.http().port()).isEqualTo(probe.path("port").asInt());
+    }
+
+    @Test
+    void theSidecarExampleWatchesEveryPodUnderThePodsName(@TempDir Path directory) throws Exception {
+        String manifests = SidecarExample.manifests();
+        AgentConfig config = Agents.loadConfig(Files.writeString(
+                directory.resolve("config.yaml"),
+                KubeTools.find(manifests, "ConfigMap")
+                        .at("/data/quorumwatch.yaml")
+                        .asText()));
+        JsonNode set = KubeTools.find(manifests, "StatefulSet");
+        JsonNode peers = KubeTools.find(manifests, "Service");
+        String service = set.at("/spec/serviceName").asText();
+        List<String> pods = IntStream.range(0, set.at("/spec/replicas").asInt())
+                .mapToObj(index -> set.at("/metadata/name").asText() + "-" + index)
+                .toList();
+
+        assertThat(config.clusters().get(0).members()).map(MemberConfig::name).isEqualTo(pods);
+        assertThat(config.clusters().get(0).members())
+                .allSatisfy(member -> assertThat(member.metrics()).hasHost(member.name() + "." + service));
+        assertThat(peers.at("/metadata/name").asText()).isEqualTo(service);
+        assertThat(peers.at("/spec/publishNotReadyAddresses").asBoolean()).isTrue();
+        assertThat(set.findPath("readinessProbe").toString())
+                .contains(
+                        "/dev/tcp/" + config.http().host() + "/" + config.http().port(),
+                        "/health/" + config.clusters().get(0).name() + "/members/");
     }
 
     static void copyCertificates(Path directory, String name) throws IOException {
