@@ -199,7 +199,11 @@ final class SafeToRestartCommand implements Callable<Integer> {
         JsonNode held = body.path("reservation");
         String text = member + (safe ? " is safe" : " is NOT safe") + " to restart ("
                 + body.path("reason").asText() + "). " + body.path("message").asText()
-                + (safe && body.path("leads").asBoolean() ? " It is the leader, so writes pause for an election." : "")
+                + (safe
+                                && body.path("leads").asBoolean()
+                                && !body.path("reason").asText().equals("already-failing")
+                        ? " It is the leader, so writes pause for an election."
+                        : "")
                 + (safe && held.path("member").asText().equals(member)
                         ? " Reserved by " + held.path("holder").asText() + " until "
                                 + held.path("until").asText() + "."

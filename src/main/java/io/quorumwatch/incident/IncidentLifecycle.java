@@ -19,6 +19,7 @@ import io.quorumwatch.desk.diagnosis.NotReadyCause;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.StandingVerdicts;
 import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,7 @@ public final class IncidentLifecycle {
     private final IncidentConditions conditions;
     private final NotReadyRule notReady = new NotReadyRule();
     private CauseFinder finder;
+    private RestartCaveats caveats = new RestartCaveats();
     private Readiness readiness = Readiness.UNKNOWN;
     private @Nullable Incident open;
     private boolean evidenceChanged;
@@ -204,6 +206,7 @@ public final class IncidentLifecycle {
         }
         List<RankedCause> causes =
                 causes(finder.causes(firing.stream().map(conditions::asFired).toList(), now), now);
+        causes = caveats.addTo(causes, file.state(), file.verdicts()::all, now);
         Incident current = new Incident(
                 file.plan().watched(),
                 before == null ? Incident.idOf(file.plan().watched(), now) : before.id(),
@@ -217,7 +220,7 @@ public final class IncidentLifecycle {
                 before != null && before.causes().equals(causes) ? before.causes() : causes,
                 null,
                 ImpactRule.of(file.state(), readiness, now));
-        boolean changed = before != null && (differs(before, current) || finder.adviceChanged());
+        boolean changed = before != null && (differs(before, current) || finder.adviceChanged() || caveats.added());
         open = changed ? current.in(IncidentState.CHANGED) : current;
         return before == null || changed ? open : null;
     }
@@ -244,6 +247,7 @@ public final class IncidentLifecycle {
                 causes);
         open = null;
         conditions.reset();
+        caveats = new RestartCaveats();
         finder = new CauseFinder(file);
         return last.resolvedAs(resolution, now);
     }

@@ -1,6 +1,7 @@
 package io.quorumwatch.state;
 
 import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -75,7 +76,9 @@ record ServingHistory(
                         failsProbe || symptoms.reportsFailure(),
                         failsProbe && probe != null ? Instants.later(probe.at(), now.minus(PROBE_TIMEOUT)) : now));
         Serving next = member.loadBalanced() ? become(Reason.UNKNOWN, now) : observed.evaluate(cluster, symptoms, now);
-        boolean dropsOut = DROPOUTS.contains(next.reason()) && !member.status().alarmed() && hadStarted();
+        // An alarm or a defragmentation does not come back by itself.
+        boolean explained = member.status().alarmed() || member.signals().isTrue(Signal.DEFRAGMENTING);
+        boolean dropsOut = DROPOUTS.contains(next.reason()) && !explained && hadStarted();
         Stability after = next.serves()
                 ? stability.serving(now)
                 : stability.withInterruption(stability.interrupted() || dropsOut);

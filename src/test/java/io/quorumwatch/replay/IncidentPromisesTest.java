@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.desk.health.ClusterLedger;
+import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
@@ -12,17 +18,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** In every recording, a lasting outage pages, and neither its page nor its incident ends before the cluster is ready. */
+/**
+ * In every recording, a lasting outage pages, and neither its page nor its incident ends before the cluster is ready. No next step
+ * recommends a restart that is refused without saying so.
+ */
 class IncidentPromisesTest {
 
     private static final Profiles PROFILES = Profiles.load();
@@ -31,6 +42,11 @@ class IncidentPromisesTest {
     private static final Duration BOUND = Duration.ofSeconds(62);
 
     private final Map<String, Instant> notReadySince = new HashMap<>();
+    private final Map<String, ClusterLedger> clusters = new HashMap<>();
+
+    /** A replay shows an incident before the state that led to it. */
+    private final List<Incident> unchecked = new ArrayList<>();
+
     private final Set<String> paging = new HashSet<>();
 
     /** Set RECORDINGS to check another directory. */
@@ -60,6 +76,7 @@ class IncidentPromisesTest {
             }
         });
         replay.showReadings(reading -> {
+            checkRestarts();
             scraped.add(reading.watched());
             Instant since = notReadySince.get(reading.watched());
             if (since != null && reading.answeredAt().isAfter(since.plus(BOUND))) {
@@ -68,12 +85,48 @@ class IncidentPromisesTest {
                         .contains(reading.watched());
             }
         });
+        replay.showStates(state -> {
+            clusters.computeIfAbsent(state.plan().watched(), name -> new ClusterLedger(state.plan(), Instant.MIN))
+                    .hear(state);
+            checkRestarts();
+        });
         replay.play(recording, message -> {
+            if (message instanceof Verdict verdict && clusters.containsKey(verdict.watched())) {
+                checkRestarts();
+                clusters.get(verdict.watched()).hear(verdict);
+            }
             if (message instanceof Incident incident) {
                 check(incident);
+                unchecked.add(incident);
             }
         });
+        checkRestarts();
         assertThat(scraped).isNotEmpty();
+    }
+
+    private void checkRestarts() {
+        unchecked.forEach(this::checkRestarts);
+        unchecked.clear();
+    }
+
+    private void checkRestarts(Incident incident) {
+        ClusterLedger ledger = clusters.get(incident.watched());
+        if (ledger == null) {
+            return;
+        }
+        ClusterSnapshot cluster = ledger.snapshot(incident.at());
+        for (String member : cluster.members().keySet()) {
+            Pattern recommends = Pattern.compile("(?i)(?<!not )restart " + Pattern.quote(member) + "[ .,;]");
+            for (RankedCause cause : incident.causes()) {
+                if (recommends.matcher(cause.next()).find()
+                        && !RestartAdvice.of(cluster, member, incident.at()).safe()) {
+                    assertThat(cause.next())
+                            .as(incident.id())
+                            .contains(RestartCaveats.PREFIX)
+                            .containsIgnoringCase("first");
+                }
+            }
+        }
     }
 
     private void check(Incident incident) {

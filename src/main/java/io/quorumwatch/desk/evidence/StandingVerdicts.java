@@ -178,6 +178,11 @@ public final class StandingVerdicts {
                         && !successor.severity().pages());
     }
 
+    /** The latest verdict of every condition and subject. */
+    public List<Verdict> all() {
+        return last.all().stream().map(LastWord::verdict).toList();
+    }
+
     /** Everything that is true and has not been for long enough to fire. */
     public List<Verdict> pending() {
         return last.all().stream()

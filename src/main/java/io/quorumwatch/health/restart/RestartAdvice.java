@@ -1,7 +1,9 @@
 package io.quorumwatch.health.restart;
 
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.Word;
 import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,41 +34,30 @@ public record RestartAdvice(
 
     /** Why a restart is safe or unsafe. */
     public enum Reason implements Word {
-        NOT_LOOKED_YET(false, "Not scraped yet: {blocking}."),
-        STALE(false, "No fresh scrape or probe result from {blocking}."),
-        NOT_CAUGHT_UP(false, "Still starting or catching up: {blocking}."),
-        CONDITION_TRUE(false, "Conditions are firing or about to fire: {blocking}."),
-        UNKNOWN(false, "Conditions cannot be evaluated: {blocking}."),
-        NO_VOTE(true, "{member} does not vote."),
-        NO_SINGLE_LEADER(false, "The {term:cluster} does not have exactly one {term:leader}."),
-        MAJORITY_AT_RISK(
-                false,
-                "Without {member}, only {remaining} of {voters} voters are known to be serving and connected to a majority; quorum needs {majority}."),
-        ALREADY_DOWN(true, "{member} is not running, so starting it cannot reduce availability."),
-        TOLERATED(true, "{remaining} of {voters} voters keep serving; quorum needs {majority}."),
-        AMBIGUOUS_ADDRESS(
-                false,
-                "The address of {blocking} is a load balancer or is shared by two configured members. Give each member its own address."),
-        MEMBERSHIP_UNKNOWN(
-                false,
-                "Cannot confirm which members vote: {blocking} may be learners, or report different member lists. If probes are unavailable, set the committee-size parameter to the number of voters."),
-        NOT_SERVING(false, "Not serving clients: {blocking}."),
-        CERTIFICATE_EXPIRED(
-                false, "The TLS certificate of {blocking} has expired, so a restarted member may be unable to rejoin."),
-        PROFILE_CONSTRAINT(false, "The profile does not allow a restart now because of {blocking}."),
-        REPAIRS_MEMBER(true, "{member} is not healthy and needs a restart to recover."),
-        RESERVED(false, "The restart of {blocking} is reserved.");
+        NOT_LOOKED_YET(false),
+        STALE(false),
+        NOT_CAUGHT_UP(false),
+        CONDITION_TRUE(false),
+        UNKNOWN(false),
+        NO_VOTE(true),
+        NO_SINGLE_LEADER(false),
+        MAJORITY_AT_RISK(false),
+        ALREADY_DOWN(true),
+        TOLERATED(true),
+        AMBIGUOUS_ADDRESS(false),
+        MEMBERSHIP_UNKNOWN(false),
+        NOT_SERVING(false),
+        CERTIFICATE_EXPIRED(false),
+        PROFILE_CONSTRAINT(false),
+        REPAIRS_MEMBER(true),
+        RESERVED(false),
+        UNSTABLE(false),
+        ALREADY_FAILING(true);
 
         private final boolean safe;
-        private final String template;
 
-        Reason(boolean safe, String template) {
+        Reason(boolean safe) {
             this.safe = safe;
-            this.template = template;
-        }
-
-        String template() {
-            return template;
         }
 
         boolean isSafe() {
@@ -95,7 +86,11 @@ public record RestartAdvice(
 
     /** The advice from scrapes and probes that started at {@code notBefore} or later; older ones give {@link Reason#STALE}. */
     public static RestartAdvice of(ClusterSnapshot cluster, String name, Instant now, Instant notBefore) {
-        return new RestartCheck(cluster, name, now).advise(notBefore);
+        return new RestartCheck(cluster.state(), cluster.verdicts(), name, now).advise(notBefore);
+    }
+
+    static RestartAdvice of(ClusterState state, List<Verdict> verdicts, String name, Instant now) {
+        return new RestartCheck(state, verdicts, name, now).advise(Instant.MIN);
     }
 
     /** This advice, turned into a refusal by another caller's reservation. */

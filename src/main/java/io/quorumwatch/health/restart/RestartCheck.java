@@ -1,22 +1,18 @@
 package io.quorumwatch.health.restart;
 
-import io.quorumwatch.bus.Concern;
-import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
-import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.RestartPolicy;
-import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.MemberState;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Reachability;
+import io.quorumwatch.state.Serving;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,36 +20,43 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the checks behind one {@link RestartAdvice}, in order. The first that applies decides. */
 final class RestartCheck {
 
-    /** Conditions of these concerns also block a restart while they are unknown or about to fire. */
-    private static final Set<Concern> VITAL =
-            Set.of(Concern.LEADER, Concern.BOND, Concern.RAFT, Concern.MEMBER, Concern.WATCHER);
+    /** A shorter failure may be one flap. A restart would erase the member's history, and hide that the next one is due. */
+    private static final Duration LASTING_FAILURE = Duration.ofSeconds(30);
 
-    private final ClusterSnapshot cluster;
+    private static final Set<Serving.Reason> OWN_FAULTS = Set.of(
+            Serving.Reason.DOWN,
+            Serving.Reason.CUT_OFF,
+            Serving.Reason.STALLED,
+            Serving.Reason.LAGGING,
+            Serving.Reason.UNHEALTHY);
+
     private final ClusterState state;
+    private final RestartConditions conditions;
     private final ObservedMember target;
     private final RestartQuorum quorum;
     private final RestartPolicy policy;
     private final Instant now;
 
-    RestartCheck(ClusterSnapshot cluster, String name, Instant now) {
-        ObservedMember member = cluster.state().member(name);
+    RestartCheck(ClusterState state, List<Verdict> verdicts, String name, Instant now) {
+        ObservedMember member = state.member(name);
         if (member == null) {
             throw new IllegalArgumentException("no such member: " + name);
         }
-        this.cluster = cluster;
+        this.state = state;
         this.now = now;
-        state = cluster.state();
         target = member;
-        quorum = new RestartQuorum(cluster, member);
+        conditions = new RestartConditions(state.plan(), verdicts, now);
+        quorum = new RestartQuorum(state, conditions, member, now);
         policy = RestartPolicy.of(state.plan().catalogue());
     }
 
     RestartAdvice advise(Instant notBefore) {
-        if (cluster.votes() == 0 && quorum.replicas().isEmpty()) {
+        if (state.membership().votes() == 0 && quorum.replicas().isEmpty()) {
             return checkProfile().orElseGet(this::nonVoter);
         }
         return refuse(Reason.NOT_LOOKED_YET, voters(voter -> voter.latest() == null))
@@ -62,9 +65,34 @@ final class RestartCheck {
                 .or(() -> refuse(Reason.STALE, voters(voter -> isStale(voter, notBefore))))
                 .or(this::checkProfile)
                 .or(this::checkRepair)
+                .or(this::checkFailing)
                 .or(this::checkCluster)
                 .or(this::checkQuorum)
                 .orElseGet(() -> advice(Reason.TOLERATED, List.of()));
+    }
+
+    /** Why the restart is refused and what to do first, in words that rarely change; null if it is safe. */
+    @Nullable
+    String obstacle() {
+        RestartAdvice advice = advise(Instant.MIN);
+        if (advice.safe()) {
+            return null;
+        }
+        List<String> unreliable = unreliablePeers();
+        return switch (advice.reason()) {
+            case PROFILE_CONSTRAINT, CERTIFICATE_EXPIRED, AMBIGUOUS_ADDRESS, MEMBERSHIP_UNKNOWN ->
+                advice.explanation() + " Deal with that first.";
+            default -> {
+                if (!unreliable.isEmpty() && quorum.mayVote(target)) {
+                    yield "Other voters are not serving reliably, so the majority may depend on it. Restore them first, unless the whole"
+                            + " cluster is already down.";
+                }
+                yield quorum.remaining() < quorum.majority() && quorum.mayVote(target)
+                        ? "No connected majority is known to remain without it. Plan for an interruption first."
+                        : "The cluster has not settled. First wait a minute and resolve any other cause; if it is still refused, plan for"
+                                + " an interruption.";
+            }
+        };
     }
 
     private Optional<RestartAdvice> checkAddress() {
@@ -77,14 +105,20 @@ final class RestartCheck {
 
     private boolean isStale(ObservedMember voter, Instant notBefore) {
         MemberReading latest = Objects.requireNonNull(voter.latest());
-        if (latest.answeredAt().isBefore(now.minus(cluster.freshFor()))) {
+        if (latest.answeredAt().isBefore(now.minus(state.plan().cluster().readingsLast()))) {
             return true;
         }
         MemberStatus.Connection probe = latest.status().connection();
-        // A member that times out is not relied on, so its result need not be new.
-        return (latest.seen() || latest.provesProcessGone())
+        // A member that times out or fails its clients is not relied on, so its result need not be new.
+        boolean reliedOn = latest.provesProcessGone() || (latest.seen() && !isKnownToFail(voter));
+        return reliedOn
                 && (latest.askedAt().isBefore(notBefore)
                         || (probe != null && probe.at().isBefore(notBefore)));
+    }
+
+    /** A probe that timed out is unlikely to complete again before the deadline. */
+    private static boolean isKnownToFail(ObservedMember voter) {
+        return Objects.equals(voter.status().healthy(), false) || voter.status().connectionFailed();
     }
 
     private Optional<RestartAdvice> checkDown(Instant notBefore) {
@@ -96,8 +130,7 @@ final class RestartCheck {
 
     private Optional<RestartAdvice> checkProfile() {
         return policy.refusals().stream()
-                .filter(refusal ->
-                        !refusal.onlyWithLeader() || !cluster.leaders().isEmpty())
+                .filter(refusal -> !refusal.onlyWithLeader() || !leaders().isEmpty())
                 .filter(refusal -> !matching(refusal).isEmpty())
                 .findFirst()
                 .map(refusal -> advice(
@@ -131,17 +164,44 @@ final class RestartCheck {
         return policy.repairs().stream()
                 .filter(repair -> target.up() && !target.signals().isTrue(Signal.LEADS) && needs(repair))
                 .findFirst()
-                .map(repair ->
-                        checkConditions(repair.despite()).orElseGet(() -> advice(Reason.REPAIRS_MEMBER, List.of())));
+                .map(repair -> checkConditions(verdict -> repair.despite().contains(verdict.condition()))
+                        .orElseGet(() -> advice(Reason.REPAIRS_MEMBER, List.of())));
     }
 
     private boolean needs(RestartPolicy.Repair repair) {
         String signal = repair.signal();
         return (signal != null && target.signals().get(signal) > 0)
-                || cluster.verdicts().stream()
-                        .anyMatch(verdict -> verdict.firing()
-                                && target.name().equals(verdict.subject())
-                                && repair.conditions().contains(verdict.condition()));
+                || repair.conditions().stream()
+                        .anyMatch(key -> conditions.state(key, target.name()) == VerdictState.FIRING);
+    }
+
+    /** Restarting a member that has long served nobody costs nothing, if all the others serve without it. */
+    private Optional<RestartAdvice> checkFailing() {
+        Serving serving = state.serving(target.name(), now);
+        boolean failing = serving.fails()
+                && OWN_FAULTS.contains(serving.reason())
+                && !now.isBefore(
+                        Objects.requireNonNullElse(serving.since(), now).plus(LASTING_FAILURE))
+                && target.reachability(now) != Reachability.REFUSED;
+        if (!failing
+                || !unreliablePeers().isEmpty()
+                || quorum.remaining() < quorum.majority()
+                || leaders().stream()
+                                .filter(leader -> !leader.equals(target.name()))
+                                .count()
+                        != 1) {
+            return Optional.empty();
+        }
+        return refuse(Reason.CERTIFICATE_EXPIRED, voters(this::hasExpiredCertificate))
+                .or(() -> checkConditions(verdict -> conditions.mayFollowFrom(target.name(), verdict)))
+                .or(() -> refuse(Reason.MEMBERSHIP_UNKNOWN, conflictingLists()))
+                .or(this::checkRoles)
+                .or(() -> Optional.of(advice(Reason.ALREADY_FAILING, List.of())));
+    }
+
+    private List<String> unreliablePeers() {
+        List<ObservedMember> serving = quorum.serving();
+        return voters(voter -> !voter.equals(target) && (!serving.contains(voter) || quorum.isUnstable(voter)));
     }
 
     private Optional<RestartAdvice> checkCluster() {
@@ -150,7 +210,7 @@ final class RestartCheck {
                         voters(voter -> quorum.role(voter) == MemberState.BOOTING
                                 || quorum.role(voter) == MemberState.CATCHING_UP))
                 .or(() -> refuse(Reason.CERTIFICATE_EXPIRED, voters(this::hasExpiredCertificate)))
-                .or(() -> checkConditions(Set.of()))
+                .or(() -> checkConditions(verdict -> false))
                 .or(() -> refuse(Reason.MEMBERSHIP_UNKNOWN, conflictingLists()));
     }
 
@@ -170,51 +230,41 @@ final class RestartCheck {
         return names(reporting, member -> versions > 1);
     }
 
-    private Optional<RestartAdvice> checkConditions(Set<String> tolerated) {
-        return refuse(Reason.CONDITION_TRUE, conditions(tolerated, this::isActive))
-                .or(() -> refuse(Reason.UNKNOWN, conditions(tolerated, RestartCheck::isUnknown)));
-    }
-
-    private boolean isActive(Verdict verdict) {
-        return (verdict.firing() && verdict.severity() != Severity.INFO)
-                || (VITAL.contains(verdict.concern()) && cluster.looming().contains(verdict));
-    }
-
-    private static boolean isUnknown(Verdict verdict) {
-        return verdict.state() == VerdictState.UNKNOWN
-                && VITAL.contains(verdict.concern())
-                && UnknownReason.countsAgainstHealth(verdict.reason());
-    }
-
-    private List<String> conditions(Set<String> tolerated, Predicate<Verdict> filter) {
+    private Optional<RestartAdvice> checkConditions(Predicate<Verdict> tolerated) {
         List<String> learners = names(quorum.replicas(), member -> !quorum.mayVote(member));
-        return cluster.verdicts().stream()
-                .filter(filter)
-                .filter(verdict -> verdict.subject() == null || !learners.contains(verdict.subject()))
-                .map(Verdict::condition)
-                .filter(key -> !tolerated.contains(key) && !policy.ignored().contains(key))
-                .distinct()
-                .toList();
+        Predicate<Verdict> ignored =
+                tolerated.or(verdict -> verdict.subject() != null && learners.contains(verdict.subject()));
+        return refuse(Reason.CONDITION_TRUE, conditions.active(ignored))
+                .or(() -> refuse(Reason.UNKNOWN, conditions.unknown(ignored)));
     }
 
     private Optional<RestartAdvice> checkQuorum() {
         if (!quorum.mayVote(target)) {
             return Optional.of(nonVoter());
         }
-        List<String> leaders = cluster.leaders();
+        List<String> leaders = leaders();
         if (leaders.size() != 1) {
             return Optional.of(advice(Reason.NO_SINGLE_LEADER, leaders.isEmpty() ? voters(voter -> true) : leaders));
         }
-        boolean votersKnown = state.membership().listed() || state.plan().saysCommitteeSize();
-        return refuse(Reason.NOT_SERVING, voters(voter -> !voter.equals(target) && RestartQuorum.failsClients(voter)))
+        return refuse(Reason.NOT_SERVING, voters(voter -> !voter.equals(target) && quorum.failsClients(voter)))
                 .or(() -> refuse(
                         Reason.MAJORITY_AT_RISK,
                         quorum.remaining() < quorum.majority() ? List.of(target.name()) : List.of()))
-                .or(() -> refuse(
-                        Reason.MEMBERSHIP_UNKNOWN,
-                        voters(voter -> !votersKnown
-                                && !voter.equals(target)
-                                && voter.status().roleUncertain())));
+                .or(this::checkRoles)
+                // This includes the target, whose restart would erase its history.
+                .or(() -> refuse(Reason.UNSTABLE, voters(quorum::isUnstable)));
+    }
+
+    private Optional<RestartAdvice> checkRoles() {
+        boolean votersKnown = state.membership().listed() || state.plan().saysCommitteeSize();
+        return refuse(
+                Reason.MEMBERSHIP_UNKNOWN,
+                voters(voter ->
+                        !votersKnown && !voter.equals(target) && voter.status().roleUncertain()));
+    }
+
+    private List<String> leaders() {
+        return state.leaders(now).stream().sorted().toList();
     }
 
     private RestartAdvice nonVoter() {
@@ -226,17 +276,13 @@ final class RestartCheck {
     }
 
     private RestartAdvice advice(Reason reason, List<String> blocking) {
-        String template = reason.template()
-                .replace("{remaining}", Integer.toString(quorum.remaining()))
-                .replace("{voters}", Integer.toString(quorum.votes()))
-                .replace("{majority}", Integer.toString(quorum.majority()));
-        String text = state.plan().text().render(template, target.name());
-        return advice(reason, blocking, text.replace("{blocking}", String.join(", ", blocking)));
+        return advice(reason, blocking, new RestartText(state, target, quorum, now).explain(reason, blocking));
     }
 
     private RestartAdvice advice(Reason reason, List<String> blocking, String explanation) {
         boolean stopsProcess = reason.isSafe() && target.reachability(now) != Reachability.REFUSED;
-        long tolerance = cluster.figure(Condition.QUORUM_MARGIN, Figures.FAILURE_TOLERANCE) instanceof Number evaluated
+        Number evaluated = conditions.failureTolerance();
+        long tolerance = evaluated != null
                 ? evaluated.longValue()
                 : Math.max(0, voters(ObservedMember::up).size() - quorum.majority());
         return new RestartAdvice(
@@ -246,7 +292,7 @@ final class RestartCheck {
                 quorum.majority(),
                 quorum.remaining(),
                 tolerance,
-                cluster.leaders().contains(target.name()),
+                leaders().contains(target.name()),
                 blocking,
                 explanation,
                 stopsProcess ? warnings() : List.of());

@@ -4,32 +4,39 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ClusterTerms;
-import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.MemberState;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Reachability;
+import io.quorumwatch.state.Stability;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the voters that are certain to remain while one member restarts. Every doubt is resolved against the restart. */
 final class RestartQuorum {
 
     private static final String LEARNER_ROLE = "learner";
 
-    private final ClusterSnapshot cluster;
+    private final ClusterState state;
+    private final RestartConditions conditions;
+    private final Instant now;
     private final ObservedMember target;
     private final Membership membership;
 
     /** Voters and learners, each once. */
     private final List<ObservedMember> replicas;
 
-    RestartQuorum(ClusterSnapshot cluster, ObservedMember target) {
-        this.cluster = cluster;
+    RestartQuorum(ClusterState state, RestartConditions conditions, ObservedMember target, Instant now) {
+        this.state = state;
+        this.conditions = conditions;
+        this.now = now;
         this.target = target;
-        membership = cluster.state().membership();
-        replicas = cluster.state().members().stream()
+        membership = state.membership();
+        replicas = state.members().stream()
                 .filter(member -> membership.group().contains(member.name())
                         || (member.config().role().equals(LEARNER_ROLE)
                                 && !membership.duplicates().containsKey(member.name())))
@@ -73,10 +80,16 @@ final class RestartQuorum {
         return ClusterTerms.majorityOf(votes());
     }
 
-    int remaining() {
-        List<ObservedMember> serving = voters().stream()
+    /** The other voters that serve now. */
+    List<ObservedMember> serving() {
+        return voters().stream()
                 .filter(voter -> !voter.equals(target) && participates(voter) && !failsClients(voter))
                 .toList();
+    }
+
+    /** How many of {@link #serving()} certainly vote and are connected to a majority. */
+    int remaining() {
+        List<ObservedMember> serving = serving();
         int linksNeeded = majority() - 1;
         long connected = serving.stream()
                 .filter(voter -> linksWithin(voter, serving) >= linksNeeded)
@@ -104,11 +117,11 @@ final class RestartQuorum {
         if (target.lastSuccess() == null || peers.stream().anyMatch(this::hasTarget)) {
             return false;
         }
-        ObservedMember leader = cluster.state().soleLeader(cluster.at());
+        ObservedMember leader = state.soleLeader(now);
         if (leader != null && leader.up()) {
             return lacksTarget(leader, peers);
         }
-        return !target.equals(cluster.state().lastLeader())
+        return !target.equals(state.lastLeader())
                 || peers.stream().noneMatch(peer -> peer.signals().isTrue(Signal.HEARS_LEADER));
     }
 
@@ -119,8 +132,8 @@ final class RestartQuorum {
                 ? link
                 : linkCount(peer)
                         > replicas.stream()
-                                .filter(other -> mayBeLinked(peer, other)
-                                        && other.reachability(cluster.at()) != Reachability.REFUSED)
+                                .filter(other ->
+                                        mayBeLinked(peer, other) && other.reachability(now) != Reachability.REFUSED)
                                 .count();
     }
 
@@ -134,17 +147,31 @@ final class RestartQuorum {
                                 .count();
     }
 
-    /** Whether a responding member's probes or metrics show that clients cannot use it. */
-    static boolean failsClients(ObservedMember member) {
-        MemberStatus status = member.status();
-        boolean alarmed = status.alarms() != null && !status.alarms().isEmpty();
+    /** Whether the member responds, but clients cannot use it. */
+    boolean failsClients(ObservedMember member) {
         return member.up()
-                && (Objects.equals(status.healthy(), false)
-                        || status.connectionFailed()
-                        || alarmed
-                        || member.signals().isTrue(Signal.DEGRADED)
-                        || member.signals().isTrue(Signal.UNREADY)
-                        || stoppedApplying(member));
+                && (symptom(member) != null || state.serving(member.name(), now).fails());
+    }
+
+    /** What the latest scrape and probe show to be wrong, or null. The serving state waits for a fault to last; a restart must not. */
+    static @Nullable String symptom(ObservedMember member) {
+        MemberStatus status = member.status();
+        if (Objects.equals(status.healthy(), false) || status.connectionFailed()) {
+            return "its health probe fails or times out";
+        }
+        if (status.alarmed()) {
+            return "an alarm is armed";
+        }
+        if (member.signals().isTrue(Signal.DEGRADED) || member.signals().isTrue(Signal.UNREADY)) {
+            return "it reports itself as unhealthy";
+        }
+        return stoppedApplying(member) ? "it applies no entries" : null;
+    }
+
+    /** Whether the member dropped out so recently that it may do so again during the restart. */
+    boolean isUnstable(ObservedMember member) {
+        Stability stability = state.stability(member.name());
+        return stability.interrupted() || now.isBefore(stability.unstableUntil());
     }
 
     private static boolean stoppedApplying(ObservedMember member) {
@@ -156,7 +183,7 @@ final class RestartQuorum {
     }
 
     MemberState role(ObservedMember member) {
-        return Objects.requireNonNull(cluster.members().get(member.name())).state();
+        return MemberState.of(state, member, now, condition -> conditions.state(condition, member.name()));
     }
 
     private boolean participates(ObservedMember voter) {
@@ -170,8 +197,8 @@ final class RestartQuorum {
                 .count();
         long elsewhere = replicas.stream()
                 .filter(peer -> !members.contains(peer) && mayBeLinked(voter, peer))
-                .filter(peer -> Objects.equals(voter.linkTo(peer), true)
-                        || peer.reachability(cluster.at()) != Reachability.REFUSED)
+                .filter(peer ->
+                        Objects.equals(voter.linkTo(peer), true) || peer.reachability(now) != Reachability.REFUSED)
                 .count();
         long possible =
                 members.stream().filter(peer -> mayBeLinked(voter, peer)).count();

@@ -1043,7 +1043,8 @@ components:
         safe: {type: boolean}
         reason:
           enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated,
-                 ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member, reserved]
+                 ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member, reserved,
+                 unstable, already-failing]
         message: {type: string, description: "The reason in plain language, followed by the warnings."}
         reservation:
           type: object

@@ -1,0 +1,135 @@
+package io.quorumwatch.health.restart;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.desk.health.MemberState;
+import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Serving;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Explains a reason in terms of what was observed. Names are inserted after the placeholders, so they are never expanded. */
+final class RestartText {
+
+    private final ClusterState state;
+    private final ObservedMember target;
+    private final RestartQuorum quorum;
+    private final Instant now;
+
+    RestartText(ClusterState state, ObservedMember target, RestartQuorum quorum, Instant now) {
+        this.state = state;
+        this.target = target;
+        this.quorum = quorum;
+        this.now = now;
+    }
+
+    String explain(Reason reason, List<String> blocking) {
+        String names = String.join(", ", blocking);
+        String needs = "; quorum needs " + quorum.majority() + ".";
+        return switch (reason) {
+            case NOT_LOOKED_YET -> "Not scraped yet: " + names + ".";
+            case STALE -> each(blocking, this::staleness);
+            case NOT_CAUGHT_UP ->
+                each(
+                        blocking,
+                        member -> member.name()
+                                + (quorum.role(member) == MemberState.BOOTING
+                                        ? " is still starting."
+                                        : render(" is behind the {term:leader}.")));
+            case CONDITION_TRUE -> "Conditions are firing or about to fire: " + names + "." + failingPeers();
+            case UNKNOWN -> "Conditions cannot be evaluated: " + names + ".";
+            case NO_VOTE -> target.name() + " does not vote.";
+            case NO_SINGLE_LEADER -> render("The {term:cluster} does not have exactly one {term:leader}.");
+            case MAJORITY_AT_RISK -> "Without " + target.name() + ", " + shortfall() + needs;
+            case ALREADY_DOWN -> target.name() + " is not running, so starting it cannot reduce availability.";
+            case ALREADY_FAILING ->
+                target.name() + " serves no clients ("
+                        + state.serving(target.name(), now).label() + "), and " + quorum.remaining() + " of "
+                        + quorum.votes() + " voters serve without it" + needs;
+            case TOLERATED -> quorum.remaining() + " of " + quorum.votes() + " voters keep serving" + needs;
+            case AMBIGUOUS_ADDRESS ->
+                "The address of " + names
+                        + " is a load balancer or is shared by two configured members. Give each member its own address.";
+            case MEMBERSHIP_UNKNOWN ->
+                "Cannot confirm which members vote: " + names + " may be learners, or report different member lists."
+                        + " If probes are unavailable, set the committee-size parameter to the number of voters.";
+            case NOT_SERVING -> notServing(blocking);
+            case UNSTABLE ->
+                "Dropped out recently, and may do so again: " + names + ". Restarts are refused until "
+                        + stableAt(blocking) + ".";
+            case CERTIFICATE_EXPIRED ->
+                "The TLS certificate of " + names + " has expired, so a restarted member may be unable to rejoin.";
+            case REPAIRS_MEMBER -> target.name() + " is not healthy and needs a restart to recover.";
+            case PROFILE_CONSTRAINT, RESERVED -> throw new IllegalArgumentException(reason + " brings its own text");
+        };
+    }
+
+    private String staleness(ObservedMember member) {
+        MemberReading latest = Objects.requireNonNull(member.latest());
+        boolean scraped = latest.seen() && now.isBefore(member.staleAt());
+        return scraped && member.status().connection() != null
+                ? member.name() + " responds to scrapes, but its health probe did not complete in time."
+                : "The scrape of " + member.name() + " did not complete in time.";
+    }
+
+    private String shortfall() {
+        int serving = quorum.serving().size();
+        if (serving < quorum.majority()) {
+            return "only " + serving + " of " + quorum.votes() + " voters would serve";
+        }
+        return serving + " of " + quorum.votes() + " voters would serve, but only " + quorum.remaining()
+                + " are known to vote and to be connected to a majority";
+    }
+
+    private String failingPeers() {
+        List<String> failing = quorum.voters().stream()
+                .map(ObservedMember::name)
+                .filter(name ->
+                        !name.equals(target.name()) && state.serving(name, now).fails())
+                .toList();
+        return failing.isEmpty() ? "" : " " + notServing(failing);
+    }
+
+    private String notServing(List<String> names) {
+        return members(names).stream()
+                .map(member -> member.name() + " (" + symptom(member) + ")")
+                .collect(Collectors.joining(", ", "Not serving clients: ", "."));
+    }
+
+    private String symptom(ObservedMember member) {
+        Serving serving = state.serving(member.name(), now);
+        String symptom = RestartQuorum.symptom(member);
+        return serving.fails() || symptom == null ? serving.label() : symptom;
+    }
+
+    private String stableAt(List<String> names) {
+        return names.stream().anyMatch(name -> state.stability(name).interrupted())
+                ? "it has recovered and stayed stable"
+                : names.stream()
+                        .map(name -> state.stability(name).unstableUntil())
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow()
+                        .truncatedTo(ChronoUnit.SECONDS)
+                        .toString();
+    }
+
+    private String each(List<String> names, Function<ObservedMember, String> sentence) {
+        return members(names).stream().map(sentence).collect(Collectors.joining(" "));
+    }
+
+    private List<ObservedMember> members(List<String> names) {
+        return names.stream()
+                .map(name -> Objects.requireNonNull(state.member(name)))
+                .toList();
+    }
+
+    private String render(String template) {
+        return state.plan().text().render(template, null);
+    }
+}

@@ -1,0 +1,44 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Restart advice on recordings. Times are seconds since the first scrape. */
+class RestartRecordingsTest {
+
+    @Test
+    void nothingIsApprovedBetweenFlaps() {
+        Replayed replayed = Replayed.of("findings/etcd/flapping-restart");
+        double firstFlap = replayed.secondOf(Instant.parse("2026-12-25T21:56:01Z"));
+        assertThat(replayed.advice())
+                .anyMatch(change -> change.advice().safe() && replayed.secondOf(change.at()) < firstFlap);
+        // The first scrape of m1 has timed out by then.
+        double noticed = firstFlap + 3;
+        for (String member : List.of("m0", "m1", "m2")) {
+            assertThat(replayed.adviceAt(noticed, member).safe()).isFalse();
+        }
+        assertThat(replayed.advice())
+                .filteredOn(change ->
+                        replayed.secondOf(change.at()) > noticed && replayed.secondOf(change.at()) < firstFlap + 133)
+                .extracting(AdviceChange::advice)
+                .filteredOn(RestartAdvice::safe)
+                .allMatch(advice -> advice.reason() == Reason.ALREADY_DOWN);
+    }
+
+    @Test
+    void aStalledLeaderMayBeRestartedOnceTheOthersServeWithoutIt() {
+        Replayed replayed = Replayed.of("findings/etcd/leader-disk-stall");
+        double stalled = replayed.secondOf(Instant.parse("2026-12-25T21:20:54Z"));
+        assertThat(replayed.adviceAt(stalled + 60, "m0").message())
+                .contains("m0 serves no clients", "2 of 3 voters serve without it");
+        assertThat(replayed.adviceAt(stalled + 60, "m1").safe()).isFalse();
+        assertThat(replayed.adviceAt(stalled + 60, "m1").message())
+                .contains("m0")
+                .doesNotContain("starting");
+    }
+}
