@@ -35,6 +35,9 @@ public final class Figures {
      */
     public static final String STANDS_UNTIL = "stands_until";
 
+    /** True while a condition is no longer true and fires only because its recovery period has not passed. */
+    public static final String RECOVERING = "recovering";
+
     /** {@code quorum-margin}: how many more members may fail before the majority is lost, a whole number; 0 too when it is. */
     public static final String FAILURE_TOLERANCE = "failure_tolerance";
 

@@ -122,6 +122,11 @@ public record Verdict(
                 && evidence.equals(other.evidence);
     }
 
+    /** Whether the condition is no longer true, and is active only until its recovery period has passed. */
+    public boolean recovering() {
+        return Objects.equals(evidence.get(Figures.RECOVERING), true);
+    }
+
     /** Whether the condition is true for longer than its hold. */
     public boolean firing() {
         return state == VerdictState.FIRING;

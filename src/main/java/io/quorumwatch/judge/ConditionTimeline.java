@@ -1,6 +1,7 @@
 package io.quorumwatch.judge;
 
 import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
@@ -10,6 +11,7 @@ import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,9 @@ final class ConditionTimeline {
 
     private Duration hiddenFor = Duration.ZERO;
     private boolean fired;
+
+    /** Whether it has become true again during a recovery period. From then on, being false for a moment proves no recovery. */
+    private boolean relapsed;
 
     /** Whether it has fired and not been ok since. Unlike {@link #fired}, this outlasts a hand-over to another condition. */
     private boolean unresolved;
@@ -114,6 +119,8 @@ final class ConditionTimeline {
 
     /** The condition is true. Returns whether anything that a verdict says has changed. */
     boolean seenTrue(Instant now, Instant trueFrom, Severity atMost, AgentDoubt doubt) {
+        boolean wasRecovering = isRecovering();
+        relapsed |= wasRecovering;
         if (tellsFrom == null && calmSince != null && !now.isBefore(calmSince.plus(Timing.LEAST_CALM))) {
             forgetTruth();
         }
@@ -132,22 +139,25 @@ final class ConditionTimeline {
         }
         fired = true;
         unresolved = true;
-        return become(VerdictState.FIRING, level, condition.key(), trueSince);
+        return become(VerdictState.FIRING, level, condition.key(), trueSince) || wasRecovering;
     }
 
     /** The condition is false. Returns whether anything that a verdict says has changed. */
     boolean seenFalse(Instant now) {
         if (fired) {
             endHiding(now);
+            boolean wasRecovering = isRecovering();
             calmSince = calmSince == null ? now : calmSince;
             if (now.isBefore(clearsAt(calmSince))) {
-                return tellsFrom != null
-                        && become(VerdictState.UNKNOWN, severity, UnknownReason.NOT_LOOKED_YET.word(), now);
+                return tellsFrom == null
+                        ? isRecovering() != wasRecovering
+                        : become(VerdictState.UNKNOWN, severity, UnknownReason.NOT_LOOKED_YET.word(), now);
             }
         }
         forgetResuming();
         fired = false;
         unresolved = false;
+        relapsed = false;
         forgetCalm();
         forgetTruth();
         return become(VerdictState.OK, timing.firstSeverity(), "ok", now);
@@ -208,6 +218,19 @@ final class ConditionTimeline {
             return current.starting() ? unseen(now, UnknownReason.BOOTING, false) : seenFalse(now);
         }
         return unseen(now, UnknownReason.NO_SIGNAL, false);
+    }
+
+    private boolean isRecovering() {
+        return calmSince != null && tellsFrom == null && !relapsed;
+    }
+
+    private Map<String, Object> withRecovery(Map<String, Object> evidence) {
+        if (!isRecovering()) {
+            return evidence;
+        }
+        Map<String, Object> marked = new HashMap<>(evidence);
+        marked.put(Figures.RECOVERING, true);
+        return marked;
     }
 
     private boolean isHiddenForLessThan(Duration length, Instant now) {
@@ -296,11 +319,8 @@ final class ConditionTimeline {
      * whoever remembers it need not remember it anew.
      */
     Verdict say(
-            String watched,
-            @Nullable String subject,
-            VerdictState previous,
-            Instant now,
-            Map<String, Object> evidence) {
+            String watched, @Nullable String subject, VerdictState previous, Instant now, Map<String, Object> facts) {
+        Map<String, Object> evidence = withRecovery(facts);
         Verdict verdict = new Verdict(
                 watched,
                 condition.concern(),

@@ -23,6 +23,11 @@ record Candidate(
 
     record CauseId(String cause, @Nullable String subject) {
 
+        /** Whether the cause is one fault of the cluster, whichever members it currently points to. */
+        static boolean isClusterWide(String cause) {
+            return cause.equals(Cause.UNKNOWN) || cause.equals(Cause.NETWORK_PARTITION);
+        }
+
         boolean isOnSameMember(CauseId other) {
             return subject != null && subject.equals(other.subject);
         }
@@ -70,6 +75,20 @@ record Candidate(
                 && likelihood == Likelihood.VERY_LIKELY
                 && !reach.tentative()
                 && reach.happenedAt() == null;
+    }
+
+    /** Whether the evidence shows the fault at this moment, and it explains a firing condition. */
+    boolean isPresent() {
+        return (status == Status.ACTIVE || (status == Status.EARLIER && reach.inNetwork()))
+                && !reach.tentative()
+                && !isDormant()
+                && reach.happenedAt() == null
+                && !explained.isEmpty();
+    }
+
+    /** Whether the fault has ended, or comes and goes and is absent at this moment. */
+    boolean isDormant() {
+        return status == Status.RECOVERED || (reach.overAt() != null && !is(Cause.PLANNED_WORK));
     }
 
     Candidate as(Status other) {

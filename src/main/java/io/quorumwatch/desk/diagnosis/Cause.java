@@ -10,6 +10,9 @@ public final class Cause {
     public static final String WRONG_PROFILE = "wrong-profile";
     public static final String WRONG_URL = "wrong-url";
     public static final String CREDENTIALS_REJECTED = "credentials-rejected";
+    public static final String CLIENT_CERTIFICATE_REQUIRED = "client-certificate-required";
+    public static final String WRONG_SCHEME = "wrong-scheme";
+    public static final String WRONG_ADDRESS = "wrong-address";
     public static final String PLANNED_WORK = "planned-work";
     public static final String WRONG_GROUP = "wrong-group";
     public static final String MEMBER_STOPPED = "member-stopped";
@@ -18,6 +21,9 @@ public final class Cause {
     public static final String SPLIT_AT_START = "split-at-start";
     public static final String NETWORK_PARTITION = "network-partition";
     public static final String LINK_CUT = "link-cut";
+    public static final String LINK_ONE_WAY = "link-one-way";
+    public static final String LINK_FLAPPING = "link-flapping";
+    public static final String NETWORK_SLOW = "network-slow";
     public static final String MEMBER_STARVED = "member-starved";
     public static final String MEMBER_RESTARTED = "member-restarted";
     public static final String UNKNOWN = RankedCause.UNKNOWN;

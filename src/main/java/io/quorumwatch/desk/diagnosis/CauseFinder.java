@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ranks the causes of one incident. The cause of the most severe condition is first. Ties are broken by {@link Status}, likelihood, the
- * number of conditions explained and the order of the runbook, never by the order of the members. Pure.
+ * number of conditions explained and the order of the runbook, never by the order of the members. A fault that has ended, or is between two
+ * interruptions, never ranks above one that the evidence shows now, however severe its remaining conditions are. Pure.
  */
 public final class CauseFinder {
 
@@ -82,6 +83,7 @@ public final class CauseFinder {
         if (ranking.stream().anyMatch(Candidate::isCertain)) {
             ranking.sort(Comparator.comparing(history::wasBlip));
         }
+        putPresentBeforeDormant(ranking);
         ranking.removeIf(candidate ->
                 (candidate.status() == Status.FALLBACK || candidate.status().isPast())
                         && history.get(candidate.id()) == null);
@@ -142,7 +144,9 @@ public final class CauseFinder {
                             .stream().anyMatch(explains)) {
                 Candidate candidate = new Candidate(
                         new CauseId(hypothesis.cause(), hypothesis.subject()),
-                        likelihood == Likelihood.POSSIBLE ? Status.GUESS : Status.ACTIVE,
+                        hypothesis.reach().ended()
+                                ? Status.RECOVERED
+                                : likelihood == Likelihood.POSSIBLE ? Status.GUESS : Status.ACTIVE,
                         likelihood,
                         Evidence.of(hypothesis),
                         hypothesis.next().get(),
@@ -158,7 +162,7 @@ public final class CauseFinder {
                         new CauseId(verdict.condition(), verdict.subject()),
                         id -> new Candidate(
                                 id,
-                                Status.FALLBACK,
+                                verdict.recovering() ? Status.RECOVERED : Status.FALLBACK,
                                 Likelihood.LIKELY,
                                 evidence,
                                 Step.about(verdict.condition(), verdict),
@@ -170,11 +174,22 @@ public final class CauseFinder {
     }
 
     private static Candidate stronger(Candidate first, Candidate second) {
+        if (first.reach().ended() != second.reach().ended()) {
+            return first.reach().ended() ? second : first;
+        }
         int order = first.likelihood().compareTo(second.likelihood());
         if (order != 0) {
             return order > 0 ? first : second;
         }
         return first.reach().tentative() ? second.plus(first) : first.plus(second);
+    }
+
+    private static void putPresentBeforeDormant(List<Candidate> ranking) {
+        int end = ranking.size();
+        while (end > 0 && !ranking.get(end - 1).isPresent()) {
+            end--;
+        }
+        ranking.subList(0, end).sort(Comparator.comparing(Candidate::isDormant));
     }
 
     /** Starvation is inferred from timing. A refused port is direct evidence and outranks it. */

@@ -8,12 +8,23 @@ import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Removal;
+import io.quorumwatch.desk.evidence.Truth;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Which causes can produce which conditions in one cluster, and which conditions matter most. */
 final class CauseGraph {
+
+    /** What can produce one of these also keeps its own member from serving, whether or not its runbook entry says so. */
+    private static final List<Condition> STOP_SERVICE = List.of(
+            Condition.MEMBER_DOWN,
+            Condition.MEMBER_BOOTING,
+            Condition.MEMBER_DEGRADED,
+            Condition.NO_SERVING_MEMBER,
+            Condition.CONNECTIONS_FAILING);
 
     private final CaseFile file;
 
@@ -30,6 +41,19 @@ final class CauseGraph {
                 && symptom.texts("unseen").contains(member.name())
                 && explains(cause, Condition.MEMBER_DOWN.key())) {
             return true;
+        }
+        if (Condition.MEMBER_NOT_SERVING.isOf(symptom)
+                && !cause.equals(Cause.PLANNED_WORK)
+                && (member == null || member.name().equals(symptom.subject()))
+                && STOP_SERVICE.stream().anyMatch(stop -> explains(cause, stop.key()))) {
+            return true;
+        }
+        if (member != null
+                && Condition.CRASH_LOOP.isOf(symptom)
+                && cause.equals(Cause.MEMBER_STOPPED)
+                && member.name().equals(symptom.subject())) {
+            // A removed member exits at every start.
+            return Removal.of(file, member) == Truth.TRUE || explains(cause, condition);
         }
         if (!explains(cause, condition)) {
             return false;

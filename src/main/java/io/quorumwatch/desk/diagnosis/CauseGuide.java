@@ -33,6 +33,7 @@ public final class CauseGuide {
             Map.entry("limit", "the agent has reached its member limit"),
             Map.entry("member", "only some members are affected"),
             Map.entry("moved", "its peers still reach it"),
+            Map.entry("not-serving", "a member does not serve"),
             Map.entry("overloaded", "the agent is overloaded"),
             Map.entry("recovered", "the fault has ended"),
             Map.entry("recovering", "the fault has ended"),
@@ -48,6 +49,9 @@ public final class CauseGuide {
             Map.entry("unreachable", "it does not respond at all"));
 
     private static final Map<String, String> DETAILS = Map.of(
+            "cut_off", "one member is cut off",
+            "majority", "one side has a majority",
+            "link", "only one link is affected",
             "defragmenting", "a defragmentation is running",
             "failure: tls", "the TLS handshake fails",
             "has_room", "space has been freed",

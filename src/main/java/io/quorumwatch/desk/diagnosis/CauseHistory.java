@@ -56,7 +56,7 @@ final class CauseHistory {
             }
             Status status = guess ? Status.GUESS : cause.recovered() ? Status.RECOVERED : Status.ACTIVE;
             Evidence evidence = new Evidence(cause.supporting(), cause.against(), cause.unknown());
-            List<CauseId> ids = cause.subjects().isEmpty() || cause.cause().equals(Cause.UNKNOWN)
+            List<CauseId> ids = cause.subjects().isEmpty() || CauseId.isClusterWide(cause.cause())
                     ? List.of(new CauseId(cause.cause(), null))
                     : cause.subjects().stream()
                             .map(subject -> new CauseId(cause.cause(), subject))
@@ -92,11 +92,18 @@ final class CauseHistory {
             Map<CauseId, Candidate> current, List<Hypothesis> considered, List<Verdict> firing, Instant now) {
         activeSince.keySet().removeIf(id -> !isActive(current.get(id)));
         runnersUp.retainAll(activeSince.keySet());
-        established.entrySet().removeIf(entry -> entry.getValue().isRefuted(find(considered, entry.getKey())));
+        established.entrySet().removeIf(entry -> {
+            Hypothesis present = find(considered, entry.getKey());
+            return entry.getValue().isRefuted(present)
+                    || current.values().stream()
+                            .anyMatch(other -> entry.getValue().isPartOf(other, present));
+        });
         Map<CauseId, Candidate> merged = new LinkedHashMap<>();
         established.forEach((id, cause) -> {
             Candidate present = current.get(id);
-            if (present == null || (present.status() == Status.GUESS && !cause.isProvisional())) {
+            if (present != null && present.status() == Status.RECOVERED) {
+                merged.put(id, cause.recall(null, firing, file, now).plus(present));
+            } else if (present == null || (present.status() == Status.GUESS && !cause.isProvisional())) {
                 merged.put(id, cause.recall(find(considered, id), firing, file, now));
             } else if (present.reach().happenedAt() != null) {
                 merged.put(id, present.as(Status.EARLIER));

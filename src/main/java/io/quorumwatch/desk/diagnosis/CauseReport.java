@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.desk.diagnosis.Candidate.CauseId;
 import io.quorumwatch.desk.diagnosis.Candidate.Status;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
@@ -136,7 +137,10 @@ final class CauseReport {
     private static Stream<String> subjects(Candidate candidate) {
         return candidate.is(Cause.UNKNOWN)
                 ? candidate.explained().stream().flatMap(verdict -> UnknownCause.lateMembers(verdict).stream())
-                : Stream.ofNullable(candidate.id().subject());
+                : Stream.ofNullable(
+                        CauseId.isClusterWide(candidate.id().cause())
+                                ? candidate.step().member()
+                                : candidate.id().subject());
     }
 
     /** The firing conditions that it explains, and those that it explained and that have cleared. */
@@ -186,6 +190,7 @@ final class CauseReport {
             }
         }
         List<Verdict> remaining = firing.stream()
+                .filter(verdict -> !verdict.recovering() || needsReview(verdict))
                 .filter(verdict -> ranking.stream().noneMatch(cause -> shouldClear(verdict, cause)))
                 .toList();
         if (!remaining.isEmpty()) {
@@ -196,6 +201,13 @@ final class CauseReport {
                             .toList()) + ". " + renderer.render(UnknownCause.step(file, remaining));
         }
         return (progress + renderer.render(Step.of("unknown.recovering")) + " " + followUp(group.get(0))).strip();
+    }
+
+    /** A critical symptom needs a review even after it has ended, unless it is the very fault that was repaired. */
+    private boolean needsReview(Verdict verdict) {
+        return verdict.severity() == Severity.CRITICAL
+                && file.runbook().causes().stream()
+                        .noneMatch(cause -> cause.when().contains(verdict.condition()));
     }
 
     private boolean needsAction(Candidate candidate) {

@@ -65,13 +65,15 @@ final class ConditionDiagnosis implements Diagnosis {
                 !pending && cause.likelihood() == Likelihood.VERY_LIKELY ? proof : List.of(),
                 List.of(),
                 () -> Step.about(cause.key(), verdict),
-                new Hypothesis.Reach(null, null, null, pending));
+                // A measurement that only suggests its cause also dips while that cause lasts.
+                new Hypothesis.Reach(null, null, null, pending)
+                        .endedIf(verdict.recovering() && cause.likelihood() == Likelihood.VERY_LIKELY));
     }
 
     /** The condition with its start time and evidence. */
     static String describe(Verdict verdict) {
         Map<String, Object> evidence = new LinkedHashMap<>(verdict.evidence());
-        evidence.keySet().removeAll(Set.of("role", "says", Figures.STANDS_UNTIL));
+        evidence.keySet().removeAll(Set.of("role", "says", Figures.STANDS_UNTIL, Figures.RECOVERING));
         String message = verdict.text("says");
         return name(verdict) + " since " + Fact.time(verdict.since())
                 + (evidence.isEmpty() ? "" : " (" + Fact.inWords(evidence) + ")")

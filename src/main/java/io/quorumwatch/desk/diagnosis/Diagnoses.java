@@ -24,6 +24,9 @@ public final class Diagnoses {
             new CertificateDiagnosis(),
             new NetworkDiagnosis(),
             new LinkDiagnosis(),
+            new OneWayDiagnosis(),
+            new FlappingDiagnosis(),
+            new SlowLinkDiagnosis(),
             new SightDiagnosis(),
             new StartDiagnosis(),
             new ConditionDiagnosis());

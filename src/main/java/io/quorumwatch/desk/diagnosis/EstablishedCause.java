@@ -73,14 +73,22 @@ final class EstablishedCause {
         return recoveredAt == null && present != null && present.ruledOut() && !present.isNotSo();
     }
 
+    /** Whether it was a single interruption, read as a fault of its own before this network fault became evident. */
+    boolean isPartOf(Candidate other, @Nullable Hypothesis present) {
+        Instant from = other.reach().from();
+        return other.reach().inNetwork()
+                && from != null
+                && !foundAt.isBefore(from)
+                && present != null
+                && present.ruledOut();
+    }
+
     /** The cause as a candidate when the evidence no longer proves it. */
     Candidate recall(@Nullable Hypothesis present, List<Verdict> firing, CaseFile file, Instant now) {
         MemberCase member = file.member(best.id().subject());
-        boolean ended = present == null || present.isNotSo();
+        boolean ended = present == null || present.isNotSo() || present.reach().ended();
         boolean unreachable = member != null && member.looked() && !member.answers();
-        List<String> cutOff = recoveredAt == null && (best.is(Cause.NETWORK_PARTITION) || best.is(Cause.LINK_CUT))
-                ? file.awaitingEntries()
-                : List.of();
+        List<String> cutOff = recoveredAt == null && best.reach().inNetwork() ? file.awaitingEntries() : List.of();
         if (recoveredAt == null && ended && !unreachable && cutOff.isEmpty()) {
             recoveredAt = now;
         }

@@ -1,6 +1,8 @@
 package io.quorumwatch.desk.diagnosis;
 
 import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Episodes;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.Truth;
 import java.time.Instant;
@@ -33,14 +35,35 @@ public record Hypothesis(
      * @param happenedAt when it happened, where it is over at once; null for what stands
      * @param overAt from when on nothing that begins is its doing; null while that may be
      * @param tentative whether it rests on nothing but what has not been true for long enough to fire
+     * @param ended whether the fault is known to be repaired, so that it only explains symptoms that have yet to clear
+     * @param inNetwork whether it is a fault of the network, which ends only when the members exchange entries again
      */
     public record Reach(
             @Nullable Instant from,
             @Nullable Instant happenedAt,
             @Nullable Instant overAt,
-            boolean tentative) {
+            boolean tentative,
+            boolean ended,
+            boolean inNetwork) {
 
         static final Reach ALL = new Reach(null, null, null, false);
+        static final Reach NETWORK = new Reach(null, null, null, false, false, true);
+
+        public Reach(
+                @Nullable Instant from, @Nullable Instant happenedAt, @Nullable Instant overAt, boolean tentative) {
+            this(from, happenedAt, overAt, tentative, false, false);
+        }
+
+        Reach endedIf(boolean repaired) {
+            return new Reach(from, happenedAt, overAt, tentative, repaired, inNetwork);
+        }
+
+        /** This reach for a fault that comes and goes: between two interruptions, it causes nothing new. */
+        Reach during(Episodes episodes) {
+            Instant quietSince = episodes.endedAt();
+            Instant end = quietSince == null ? null : quietSince.plus(CaseFile.SETTLES);
+            return new Reach(from, happenedAt, end, tentative, ended, inNetwork);
+        }
 
         /** Whether it can have produced a symptom that began at this time. */
         boolean covers(Instant began) {

@@ -126,7 +126,7 @@ final class LinkDiagnosis implements Diagnosis {
                     Truth.UNKNOWN, () -> "whether the link was ever up (it has been down since monitoring began)"));
         }
         ends(file, link).stream()
-                .filter(end -> NetworkDiagnosis.isBackSinceShortly(end, now))
+                .filter(end -> end.isReconnecting(now))
                 .map(end -> new Fact(
                         Truth.UNKNOWN, () -> "whether the link is still forming now that " + end.name() + " is back"))
                 .forEach(required::add);
@@ -139,7 +139,8 @@ final class LinkDiagnosis implements Diagnosis {
                         () -> "both ends respond to scrapes",
                         () -> "not all members respond to scrapes")),
                 List.of(NetworkDiagnosis.startedSplit(file, now)),
-                () -> Step.of(Cause.LINK_CUT).with("link", link == null ? "the link" : link));
+                () -> Step.of(Cause.LINK_CUT).with("link", link == null ? "the link" : link),
+                Hypothesis.Reach.NETWORK);
     }
 
     /** Whether both ends of the link have been seen with it. */

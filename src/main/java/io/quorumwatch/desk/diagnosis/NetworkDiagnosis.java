@@ -5,15 +5,21 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.CommitteeShape;
 import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.LinkHistory;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.MissingEdges;
 import io.quorumwatch.desk.evidence.Truth;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Whether the network between members is parted, as far as those that answer show it. */
 final class NetworkDiagnosis implements Diagnosis {
+
+    private static final Set<String> LINKS_DOWN = Set.of(Cause.NETWORK_PARTITION, Cause.LINK_CUT, Cause.LINK_ONE_WAY);
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
@@ -82,13 +88,39 @@ final class NetworkDiagnosis implements Diagnosis {
                     () -> "whether " + Fact.list(back)
                             + " only needs time to reconnect: all other members are connected"));
         }
+        // A member that does not respond may be on the same side.
+        String cutOff =
+                file.committee().stream().allMatch(member -> member.answers() || member.gone()) ? shape.cutOff() : null;
+        List<Fact> supporting = new ArrayList<>(List.of(leads, loss));
+        if (file.commitsNeedMajority()) {
+            // One leader and one committing side are what such a system shows in every partition.
+            supporting.removeIf(fact -> !fact.isTrue());
+            if (parted) {
+                supporting.add(new Fact(
+                        Truth.TRUE,
+                        () -> cutOff == null
+                                ? "no " + file.term("link") + " crosses between the partitions"
+                                : cutOff + " is cut off from all other members"));
+            }
+        }
         return new Hypothesis(
                 Cause.NETWORK_PARTITION,
                 null,
                 required,
-                List.of(leads, loss),
+                supporting,
                 List.of(startedSplit(file, now), passesOn(file, known)),
-                () -> Step.of(Cause.NETWORK_PARTITION).with("sides", sides(file, shape, inPart, twoSides)));
+                () -> new Step(
+                        Cause.NETWORK_PARTITION,
+                        cutOff,
+                        Map.of(
+                                "sides", sides(file, shape, inPart, twoSides),
+                                "cut_off", cutOff != null,
+                                "majority", hasMajoritySide(file, shape))),
+                Hypothesis.Reach.NETWORK);
+    }
+
+    private static boolean hasMajoritySide(CaseFile file, CommitteeShape shape) {
+        return shape.largestPart(file.state().membership().voters()) >= file.majority();
     }
 
     /** Whether members of two fragments may have a bond to this one, so that they are not parted at all. */
@@ -121,7 +153,7 @@ final class NetworkDiagnosis implements Diagnosis {
         List<String> back = new ArrayList<>();
         List<MemberCase> others = new ArrayList<>();
         for (MemberCase member : file.committee()) {
-            if (isBackSinceShortly(member, now)) {
+            if (member.isReconnecting(now)) {
                 back.add(member.name());
             } else if (member.answers()) {
                 others.add(member);
@@ -143,16 +175,23 @@ final class NetworkDiagnosis implements Diagnosis {
                 () -> "no member is stuck in a leadership change");
     }
 
+    /** Whether the hypothesis is about links that are down, and another cause accounts for all of those. */
+    static boolean restsOnlyOn(Hypothesis hypothesis, CaseFile file, Predicate<LinkHistory> accounted) {
+        String subject = hypothesis.subject();
+        if (!LINKS_DOWN.contains(hypothesis.cause())) {
+            return false;
+        }
+        List<LinkHistory> links = file.links().stream()
+                .filter(link -> subject == null || link.isNamed(subject))
+                .toList();
+        return links.stream().anyMatch(accounted)
+                && links.stream().filter(LinkHistory::isDown).allMatch(accounted);
+    }
+
     static Fact startedSplit(CaseFile file, Instant now) {
         return Fact.of(
                 file.beginning().stillApart(now),
                 () -> "the members have not all connected since they started",
                 () -> "the members were connected earlier");
-    }
-
-    /** Whoever comes back bonds with one peer after the other. */
-    static boolean isBackSinceShortly(MemberCase member, Instant now) {
-        Instant back = member.bondsAgainSince();
-        return back != null && now.isBefore(back.plus(MissingEdges.BONDS_AGAIN));
     }
 }

@@ -42,6 +42,7 @@ final class RestartDiagnosis implements Diagnosis {
                 anew,
                 () -> member.name() + " restarted at " + time(start) + (stillOut ? " and has not joined since" : ""),
                 () -> member.name() + " has not restarted in the last 5 min while others ran");
+        Instant overAt = stillOut ? null : member.startOverAt();
         boolean catchingUp = member.events().recently(EventKind.CATCH_UP_STARTED, now, ProcessFacts.RECENT);
         return new Hypothesis(
                 Cause.MEMBER_RESTARTED,
@@ -55,11 +56,8 @@ final class RestartDiagnosis implements Diagnosis {
                         () -> "whether " + member.name() + " is catching up (its log is not read)")),
                 isBetweenStarts(file, member) ? List.of() : List.of(ProcessFacts.refusing(member)),
                 () -> Step.of(Cause.MEMBER_RESTARTED, member),
-                new Hypothesis.Reach(
-                        member.lastSeenBeforeAStart(now.minus(ProcessFacts.RECENT)),
-                        start,
-                        stillOut ? null : member.startOverAt(),
-                        false));
+                new Hypothesis.Reach(member.lastSeenBeforeAStart(now.minus(ProcessFacts.RECENT)), start, overAt, false)
+                        .endedIf(overAt != null && !file.stands(Condition.CRASH_LOOP, member.name())));
     }
 
     /** One that starts again and again is down in between, and has only stopped when it stays so. */

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.desk.evidence.Bonds;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Mistakes in the agent's own configuration: no members, or the wrong profile, URL or credentials. */
+/** Mistakes in the agent's own configuration: no members, or the wrong profile, address, scheme, path or credentials. */
 final class SetupDiagnosis implements Diagnosis {
 
     @Override
@@ -24,7 +25,7 @@ final class SetupDiagnosis implements Diagnosis {
             return List.of(noMembers(file.plan().cluster().discover()));
         }
         return file.members().stream()
-                .flatMap(member -> diagnose(file, member).stream())
+                .flatMap(member -> diagnose(file, member, now).stream())
                 .toList();
     }
 
@@ -40,7 +41,7 @@ final class SetupDiagnosis implements Diagnosis {
         return proven(Cause.NO_MEMBERS, "the agent has no members to scrape", step);
     }
 
-    private static Optional<Hypothesis> diagnose(CaseFile file, MemberCase member) {
+    private static Optional<Hypothesis> diagnose(CaseFile file, MemberCase member, Instant now) {
         if (lacksMetrics(file, member) && nothingFitsTheProfile(file)) {
             Fact lacking = new Fact(
                     Truth.TRUE,
@@ -67,8 +68,22 @@ final class SetupDiagnosis implements Diagnosis {
             return Optional.of(
                     proven(Cause.CREDENTIALS_REJECTED, failure, Step.of(Cause.CREDENTIALS_REJECTED, member)));
         }
+        if (member.look().asksForClientCertificate()) {
+            return Optional.of(proven(
+                    Cause.CLIENT_CERTIFICATE_REQUIRED, failure, Step.of(Cause.CLIENT_CERTIFICATE_REQUIRED, member)));
+        }
         // A URL that has worked before is not mistyped.
-        if (member.page() == null && member.look().isWrongEndpoint()) {
+        if (member.page() != null) {
+            return Optional.empty();
+        }
+        if (member.look().suggestsOtherScheme() && !ProcessFacts.isGone(file, member)) {
+            return Optional.of(proven(Cause.WRONG_SCHEME, failure, Step.of(Cause.WRONG_SCHEME, member)));
+        }
+        if (member.gone() && Bonds.keptTo(file, member, now)) {
+            String evidence = failure + ", but its peers have " + file.term("links") + " to every member";
+            return Optional.of(proven(Cause.WRONG_ADDRESS, evidence, Step.of(Cause.WRONG_ADDRESS, member)));
+        }
+        if (member.look().isWrongEndpoint()) {
             URI url = member.member().metrics();
             boolean slash = url != null && url.getRawPath().endsWith("/");
             return Optional.of(proven(

@@ -102,6 +102,12 @@ final class StandstillDiagnosis implements Diagnosis {
 
     private static Fact burstsFact(MemberCase member, Instant now) {
         long breaks = member.breaks().after(inThisLife(member, now));
+        if (breaks >= BURSTS && member.interruptions().isOver(now)) {
+            return new Fact(
+                    Truth.FALSE,
+                    () -> member.name() + " has responded normally since "
+                            + time(member.interruptions().endedAt()));
+        }
         return Fact.of(
                 breaks >= BURSTS,
                 () -> member.name() + " stopped responding " + breaks + " times in 5 min and recovered in between",
@@ -146,6 +152,7 @@ final class StandstillDiagnosis implements Diagnosis {
                         () -> "no log shows missed heartbeats of " + member.name(),
                         () -> "whether peers missed heartbeats of " + member.name() + " (no log is read)")),
                 List.of(ProcessFacts.refusing(member)),
-                () -> Step.of(answersItsPeers ? "member-starved.hidden" : Cause.MEMBER_STARVED, member));
+                () -> Step.of(answersItsPeers ? "member-starved.hidden" : Cause.MEMBER_STARVED, member),
+                Hypothesis.Reach.ALL.during(member.interruptions()));
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.desk.diagnosis;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.Bonds;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
@@ -79,6 +80,11 @@ final class UnknownCause {
             if (!lateMembers(verdict).isEmpty()) {
                 return new Step(
                         "unknown.late-member", lateMembers(verdict).get(0), Map.of("condition", verdict.condition()));
+            }
+        }
+        for (Verdict verdict : sorted) {
+            if (Condition.MEMBER_NOT_SERVING.isOf(verdict)) {
+                return Step.about("unknown.not-serving", verdict);
             }
         }
         return sorted.isEmpty()

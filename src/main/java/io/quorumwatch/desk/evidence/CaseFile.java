@@ -41,6 +41,7 @@ public final class CaseFile {
     private final MissingEdges missingEdges = new MissingEdges();
     private CommitteeShape shape = CommitteeShape.of(null);
     private List<MemberCase> committee = List.of();
+    private List<LinkHistory> links = List.of();
 
     public CaseFile(WatchPlan plan) {
         this.plan = plan;
@@ -84,7 +85,13 @@ public final class CaseFile {
     private void updateGroup() {
         members.values()
                 .forEach(member -> member.setInGroup(state.membership().group().contains(member.name())));
+        List<MemberCase> before = committee;
         committee = members.values().stream().filter(MemberCase::inCommittee).toList();
+        if (!plan.catalogue().has("directed-links")) {
+            links = List.of();
+        } else if (links.isEmpty() || !committee.equals(before)) {
+            links = LinkHistory.among(committee);
+        }
     }
 
     /** As {@link #read(ClusterState)}, for a caller that has no shared state. */
@@ -123,6 +130,13 @@ public final class CaseFile {
             }
             beginning.look(this, reading.answeredAt());
             committee.forEach(each -> Bonds.compare(this, each, reading.answeredAt()));
+            if (reading.seen()) {
+                member.leaderContact().read(reading, state.soleLeader(observedAt));
+            }
+            member.classifyInterruption(observedAt);
+            if (moved) {
+                links.forEach(link -> link.update(observedAt));
+            }
             // Looks mostly say what the last ones said, and then nothing is compared while nothing is missing.
             if (moved || missingEdges.isCounting()) {
                 missingEdges.look(committee, reading.answeredAt());
@@ -261,6 +275,18 @@ public final class CaseFile {
     /** Which links are missing, and whether only these were. */
     public MissingEdges missingEdges() {
         return missingEdges;
+    }
+
+    /** The links between the members of the consensus group, where a member's link is up exactly while it receives from the peer. */
+    public List<LinkHistory> links() {
+        return links;
+    }
+
+    /** Whether the profile declares that nothing is committed without a majority, so that a partition leaves at most one side working. */
+    public boolean commitsNeedMajority() {
+        return committee.stream()
+                .map(MemberCase::page)
+                .anyMatch(reading -> reading != null && reading.signals().has(Signal.MAJORITY_INDEX));
     }
 
     /** How many of the committee are in their group, as their pages say. */

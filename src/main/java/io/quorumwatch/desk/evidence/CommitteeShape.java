@@ -74,11 +74,34 @@ public record CommitteeShape(boolean known, @Nullable String fragments, List<Str
         }
         if (fragments.startsWith("[")) {
             // Only the sizes are known, and each of them is a part by itself.
-            List<String> sizes = List.of(fragments.replaceAll("[\\[\\] ]", "").split(",", -1));
+            List<String> sizes = sizes(fragments);
             int singles = Collections.frequency(sizes, "1");
             return sizes.size() - singles + Math.max(0, singles - alone.size());
         }
         return (int) parts().stream().filter(names -> !alone.containsAll(names)).count();
+    }
+
+    /** The only member that is apart from the others, which are connected; null if there is no such member, or its name is not known. */
+    public @Nullable String cutOff() {
+        List<List<String>> parts = parts();
+        List<List<String>> alone =
+                parts.stream().filter(part -> part.size() == 1).toList();
+        return parts.size() == 2 && alone.size() == 1 ? alone.get(0).get(0) : null;
+    }
+
+    /** The most voters in one part; 0 if no parts are known. Where only sizes are known, every member counts as a voter. */
+    public long largestPart(Collection<String> voters) {
+        if (fragments != null && fragments.startsWith("[")) {
+            return sizes(fragments).stream().mapToLong(Long::parseLong).max().orElse(0);
+        }
+        return parts().stream()
+                .mapToLong(part -> part.stream().filter(voters::contains).count())
+                .max()
+                .orElse(0);
+    }
+
+    private static List<String> sizes(String fragments) {
+        return List.of(fragments.replaceAll("[\\[\\] ]", "").split(",", -1));
     }
 
     /** Whether more is amiss than one link. */

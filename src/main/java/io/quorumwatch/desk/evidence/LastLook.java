@@ -71,6 +71,17 @@ public final class LastLook {
                         && String.valueOf(error()).matches("status 40[045]"));
     }
 
+    /** Whether the server ended the TLS handshake because it got no client certificate that it trusts. */
+    public boolean asksForClientCertificate() {
+        return String.valueOf(error()).contains("requires a trusted client certificate");
+    }
+
+    /** Whether the server reacted as one does to HTTP on a TLS port, or to TLS on an HTTP port. */
+    public boolean suggestsOtherScheme() {
+        String error = String.valueOf(error());
+        return error.endsWith("may require https") || error.endsWith("does not use TLS");
+    }
+
     /** Whether nothing came from the host, not even a refusal. */
     public boolean isSilent() {
         return failure() == ScrapeFailure.TIMEOUT || reachesNobody();

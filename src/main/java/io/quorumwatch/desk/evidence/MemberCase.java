@@ -20,6 +20,8 @@ public final class MemberCase {
     private final Membership membership = new Membership();
     private final Starts starts = new Starts();
     private final RecentTimes breaks = new RecentTimes();
+    private final Episodes interruptions = new Episodes();
+    private final LeaderContact leaderContact = new LeaderContact();
     private final Refusals refusals = new Refusals();
     private final LogWitness log = new LogWitness();
     private final Outage outage = new Outage();
@@ -49,9 +51,11 @@ public final class MemberCase {
         if (reading.seen()) {
             activity.read(page(), reading, look().isSilent());
             outage.ends(reading.answeredAt());
+            interruptions.end(reading.answeredAt());
             answered(reading);
         } else {
             outage.failed(reading);
+            interruptions.begin(reading.askedAt());
             recovery.isNotWhole();
             if (before != null && before.seen()) {
                 breaks.add(reading.answeredAt());
@@ -121,6 +125,40 @@ public final class MemberCase {
         MemberReading page = page();
         starts.add(at, page == null ? null : page.answeredAt());
         recovery.beginsAnew();
+        interruptions.clear();
+    }
+
+    /**
+     * A frozen or starved process still accepts connections, and its election timer stands still. So an interruption was the network's if
+     * no connection could be made and its peers lost the member too, or if the member returns in search of a leader.
+     */
+    void classifyInterruption(Instant at) {
+        boolean returned = at.equals(interruptions.endedAt());
+        if (returned
+                ? signal(Signal.HEARS_LEADER) == 0 && signal(Signal.BONDS) > 0
+                : look().reachesNobody() && outage.wasLost()) {
+            interruptions.blameNetwork();
+        }
+    }
+
+    public LeaderContact leaderContact() {
+        return leaderContact;
+    }
+
+    /** See {@link LeaderContact#fallsBehind}. */
+    public boolean fallsBehind(Instant now) {
+        return answers() && leaderContact.fallsBehind(now);
+    }
+
+    /** The times in which it did not respond to scrapes. */
+    public Episodes interruptions() {
+        return interruptions;
+    }
+
+    /** Whether it is back from a restart or an outage and may not have made all its links yet. */
+    public boolean isReconnecting(Instant now) {
+        Instant back = bondsAgainSince();
+        return back != null && now.isBefore(back.plus(MissingEdges.BONDS_AGAIN));
     }
 
     /** Takes its last page in as one among so many bonds: whether it came back from its last start, and its peers have taken it back. */

@@ -277,20 +277,24 @@ final class BondShape {
     /** So many of those that are gone all others count among their bonds, long after: who dies is counted no more within seconds. */
     private int goneAndCounted(int away) {
         Instant lingeredUntil = Instant.MIN;
+        // Peers cannot name a member that has never responded, so only their counts can show it.
+        boolean unnamed = true;
         int mayBeCounted = Math.max(0, view.committeeSize() - view.committee().size());
         for (MemberView member : view.committee()) {
             Instant failing = member.failingSince();
             if (!isGone(member)) {
                 mayBeCounted++;
             } else if (failing != null) {
+                unnamed &= member.page() == null;
                 lingeredUntil = Instants.later(lingeredUntil, failing.plus(LINGERS));
             }
         }
         double surplus = joined.isEmpty() ? 0 : away;
         for (MemberView member : joined) {
             MemberReading page = member.page();
-            boolean tells =
-                    page != null && page.links().isEmpty() && !page.askedAt().isBefore(lingeredUntil);
+            boolean tells = page != null
+                    && (unnamed || page.links().isEmpty())
+                    && !page.askedAt().isBefore(lingeredUntil);
             double beyond = tells ? member.signals().get(Signal.BONDS) - (mayBeCounted - 1) : 0;
             surplus = beyond > 0 ? Math.min(surplus, beyond) : 0;
         }

@@ -291,8 +291,8 @@ public final class ClusterReader implements LookReader {
         }
         String own = names.identityOf(member);
         if (silentLinks != null && own != null) {
-            int dropped = silentLinks.drop(memory, own, page, signals, at);
-            signals.set(Signal.BONDS, Math.max(0, signals.get(Signal.BONDS) - dropped));
+            int change = silentLinks.correct(memory, own, page, signals, at);
+            signals.set(Signal.BONDS, Math.max(0, signals.get(Signal.BONDS) + change));
         }
         return memory.links(names.byName(memory.peers.up()));
     }

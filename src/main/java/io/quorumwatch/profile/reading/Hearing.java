@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.profile.definition.LinkRule;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.time.Instants;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,8 @@ final class Hearing {
     private final Map<String, Heard> heard = new HashMap<>();
     /** The peers whose link was found silent, and from which nothing has been received since. */
     private final Set<String> unanswered = new HashSet<>();
+
+    private final Map<String, SentTraffic> sent = new HashMap<>();
 
     private @Nullable String identity;
     private Instant pageAt = Instant.MIN;
@@ -39,6 +42,7 @@ final class Hearing {
         identity = own;
         if (pageAt.isBefore(longAgo)) {
             watchedSince = at;
+            sent.clear();
         }
         pageAt = at;
         tells = false;
@@ -49,12 +53,30 @@ final class Hearing {
                 hear(Peers.canonical(peer), sample.value(), at);
             }
         }
+        if (rule.sent() != null) {
+            observeSent(rule.sent(), page, Duration.between(longAgo, at).dividedBy(2), at);
+        }
         leads = signals.get(Signal.LEADS) == 1;
         boolean campaigns = signals.get(Signal.HEARS_LEADER) == 0 && signals.get(Signal.LEARNER) != 1;
         if (!leads && !campaigns) {
             callsSince = null;
         } else if (callsSince == null) {
             callsSince = at;
+        }
+    }
+
+    private void observeSent(LinkRule.Sent rule, PageIndex page, Duration window, Instant at) {
+        for (Sample sample : page.samples(rule.family())) {
+            String peer = sample.labels().get(rule.peer());
+            if (peer == null) {
+                continue;
+            }
+            SentTraffic traffic = sent.get(Peers.canonical(peer));
+            if (traffic != null) {
+                traffic.observe(sample.value(), rule.idleRate(), window, at);
+            } else if (sent.size() < Peers.MOST_PEERS) {
+                sent.put(Peers.canonical(peer), new SentTraffic(sample.value(), at));
+            }
         }
     }
 
@@ -70,6 +92,7 @@ final class Hearing {
     void forget() {
         heard.clear();
         unanswered.clear();
+        sent.clear();
         identity = null;
         pageAt = Instant.MIN;
         tells = false;
@@ -83,9 +106,17 @@ final class Hearing {
         }
     }
 
-    /** Whether this member leads and has received nothing from the other since their link was silent. */
+    /** Whether this member needs messages from the other, as its leader or follower, and has had none since their link was silent. */
     boolean awaitsReplyFrom(Hearing other) {
-        return leads && other.identity != null && unanswered.contains(other.identity);
+        return (leads || (callsSince != null && other.leads))
+                && other.identity != null
+                && unanswered.contains(other.identity);
+    }
+
+    /** For how long the sender has been sending messages of which this member has received none. */
+    Duration missedFrom(Hearing sender) {
+        SentTraffic traffic = sender.sent.get(identity);
+        return traffic == null ? Duration.ZERO : traffic.busyBetween(silentSince(sender), pageAt);
     }
 
     boolean isOf(String peer) {

@@ -25,6 +25,7 @@ final class MemberMemory {
     final SparingPercentiles percentiles = new SparingPercentiles();
     final Peers peers = new Peers();
     final Hearing hearing = new Hearing();
+    final StaleGauges gauges = new StaleGauges();
 
     /** The signals of which its process shows something better than a fallback. */
     final Set<Signal> wellSourced = EnumSet.noneOf(Signal.class);
@@ -83,6 +84,7 @@ final class MemberMemory {
     void forgetTimes() {
         percentiles.forget();
         hearing.forget();
+        gauges.clear();
         leads = Double.NaN;
         leadsSince = null;
     }

@@ -5,7 +5,7 @@ import io.quorumwatch.source.exposition.Sample;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /** The peers that one member's pages have named since its process began, and whether the link to each is up. */
 public final class Peers {
@@ -43,16 +43,17 @@ public final class Peers {
         return up.size() < MOST_PEERS;
     }
 
-    /** Takes the links to be down to those of whom this is so, and says how many of them were up. */
-    int drop(Predicate<String> isDown) {
-        int dropped = 0;
+    /** Replaces the reported state of each link, and returns the change in the number of links that are up. */
+    int correct(BiPredicate<String, Boolean> isUp) {
+        int change = 0;
         for (Map.Entry<String, Boolean> link : up.entrySet()) {
-            if (link.getValue() && isDown.test(link.getKey())) {
-                link.setValue(false);
-                dropped++;
+            boolean corrected = isUp.test(link.getKey(), link.getValue());
+            if (corrected != link.getValue()) {
+                link.setValue(corrected);
+                change += corrected ? 1 : -1;
             }
         }
-        return dropped;
+        return change;
     }
 
     /** Begins anew: the process did. */

@@ -9,12 +9,15 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells links that are dead although pages show them as up.
+ * Corrects the link gauges of members by the traffic between them.
  *
  * <p>A leader sends to everybody all the time, and so does who looks for one; followers have nothing to say to one another. So a link is
- * silent when one of its ends has called for long enough and neither has heard the other since. While one still hears the other, the
- * network is well, whatever keeps the other from answering. A link that was silent needs more: it stays down until the leader
- * receives from the follower again, because the two directions of a connection recover separately.
+ * silent when one of its ends has called for long enough and neither has heard the other since. While one still hears the other, only
+ * the direction in which messages are sent and never received is down, and only at its receiving end: a member that sends nothing has
+ * stalled, which is no fault of the network. A link that was silent stays down until the leader and the follower each receive from the
+ * other again, because the two directions of a connection recover separately.
+ *
+ * <p>A link that a gauge shows as down is up once it has carried messages both ways.
  *
  * <p>If a member shows no page, its leader's page decides. A member that the leader no longer hears has lost its leader and calls every peer,
  * unless it is frozen or gone. A peer that has not heard it since then has no link to it either.
@@ -36,21 +39,58 @@ final class SilentLinks {
         this.patience = patience;
     }
 
-    /** Takes in a page of a member, and what it says of its lead, and drops those of its links that are silent. Returns how many. */
-    int drop(MemberMemory member, String identity, PageIndex page, Signals.Builder signals, Instant at) {
+    /** Corrects the links of a member after a scrape, and returns the change in the number that are up. */
+    int correct(MemberMemory member, String identity, PageIndex page, Signals.Builder signals, Instant at) {
         member.hearing.observe(rule, identity, page, signals, at.minus(patience), at);
-        return member.peers.drop(peer -> isDown(member.hearing, peer, at));
+        return member.peers.correct((peer, reportedUp) -> {
+            if (reportedUp) {
+                member.gauges.reset(peer);
+            } else if (!worksDespiteGauge(member, peer, at)) {
+                return false;
+            }
+            boolean down = isDown(member.hearing, peer, at);
+            if (down) {
+                member.gauges.failed(peer, at);
+            }
+            return !down;
+        });
+    }
+
+    private boolean worksDespiteGauge(MemberMemory member, String peer, Instant now) {
+        // The first scrapes after the gauge dropped can still count messages from before.
+        Instant dropped = member.gauges.down(peer, now).plus(patience.dividedBy(2));
+        Instant longAgo = now.minus(patience);
+        Hearing own = member.hearing;
+        Hearing other = find(peer);
+        if (other == null) {
+            return false;
+        }
+        if (own.hears(other, dropped) && other.hears(own, dropped)) {
+            member.gauges.markStale(peer);
+        }
+        if (member.gauges.areSuspect(now) && own.lastHeard(peer).equals(now) && other.hears(own, longAgo)) {
+            return true;
+        }
+        boolean receives = own.hears(other, longAgo);
+        return member.gauges.isStale(peer)
+                ? receives || other.tellsSince(longAgo)
+                : receives && other.tellsSince(longAgo) && other.awaitsReplyFrom(own);
     }
 
     private boolean isDown(Hearing member, String peer, Instant now) {
-        if (isSilent(member, peer, now)) {
+        Instant longAgo = now.minus(patience);
+        Hearing other = find(peer);
+        if (isSilent(member, peer, now)
+                || (other != null
+                        && other.tellsSince(longAgo)
+                        && member.tellsSince(longAgo)
+                        && member.missedFrom(other).compareTo(patience) >= 0)) {
             member.markSilent(peer);
             return true;
         }
-        Hearing other = find(peer);
         return other != null
-                && other.tellsSince(now.minus(patience))
-                && (member.awaitsReplyFrom(other) || other.awaitsReplyFrom(member));
+                && other.tellsSince(longAgo)
+                && (member.awaitsReplyFrom(other) || (other.awaitsReplyFrom(member) && !member.hears(other, longAgo)));
     }
 
     private boolean isSilent(Hearing member, String peer, Instant now) {

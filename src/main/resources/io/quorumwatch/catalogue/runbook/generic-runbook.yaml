@@ -37,6 +37,24 @@ causes:
     summary: A member rejects the agent's scrapes with HTTP 401 or 403.
     explains: [member-down, watcher-blind]
     remedy: Check the credentials for {member} in the agent's configuration, and test them with `quorumwatch check --live FILE`.
+  client-certificate-required:
+    summary: A member requires a client certificate, and the agent has none that it trusts.
+    explains: [member-down, watcher-blind]
+    remedy: >-
+      Set `cert-file` and `key-file` under `tls` for {cluster} in the agent's configuration, with a certificate that {member} trusts and
+      that has not expired. Test them with `quorumwatch check --live FILE`.
+  wrong-scheme:
+    summary: The agent uses HTTP on a member's TLS port, or HTTPS on a port without TLS.
+    explains: [member-down, watcher-blind]
+    remedy: >-
+      Check the scheme (http or https) in the URL of {member} (now {url}). For https, also set `ca-file`, `cert-file` and `key-file` under
+      `tls`. Test them with `quorumwatch check --live FILE`.
+  wrong-address:
+    summary: Nothing has ever listened at a member's configured address, although its peers are connected to it.
+    explains: [member-down, watcher-blind]
+    remedy: >-
+      Check the host and port in the URL of {member} (now {url}), and that {member} serves its metrics there. Its peers reach it, so it is
+      running.
   certificate-expired:
     summary: The TLS certificate of a member has expired. Open connections still work, but new ones fail.
     explains: [certificate-expiring, connections-failing, member-down, connectivity, leadership, progress]
@@ -78,11 +96,34 @@ causes:
   network-partition:
     summary: The members respond to the agent but are split into groups that cannot reach each other.
     explains: [member-degraded, connectivity, leadership, history, progress, rounds]
-    remedy: Check the network between the {detail.sides} (ping, traceroute, firewall rules). Do not restart members on the majority side.
+    remedy:
+      - if: [detail.cut_off=true, detail.majority=true]
+        step:
+          - "{member} is cut off."
+          - &sides Check the network between the {detail.sides} (ping, traceroute, firewall rules).
+          - &majority Do not restart members on the majority side.
+      - if: [detail.majority=true]
+        step: [*sides, *majority]
+      - step: [*sides, "Do not restart any member, because that does not reconnect them."]
   link-cut:
     summary: Two members cannot reach each other, while the rest of the {term:cluster} is connected.
     explains: [connectivity, leadership, history, progress, rounds]
     remedy: Check the network between the two ends of {detail.link} (ping in both directions, firewall rules, routes).
+  link-one-way:
+    summary: Messages between two members pass in only one direction.
+    explains: [connectivity, leadership, history, progress, rounds]
+    remedy: >-
+      Messages from {member} do not reach {detail.receiver}. Check the firewall rules for the peer port on both hosts, inbound and outbound,
+      and connect to that port from each to the other. A ping can succeed while the port is blocked.
+  link-flapping:
+    summary: The network of a member, or one link, keeps failing and returning.
+    explains: [member-down, member-degraded, connections-failing, proposals-failing, peer-round-trip-slow, connectivity, leadership, history, progress, rounds]
+    remedy:
+      - if: [detail.link]
+        step:
+          - Check the network between the two ends of {detail.link} for packet loss and changing routes (`mtr`).
+          - &unstable Do not restart other members until it is stable.
+      - step: ["Check the network of {member} on {host}: link resets (`ip -s link`, `dmesg | tail`) and packet loss (`mtr`).", *unstable]
   member-starved:
     summary: A member is running but responds late or intermittently.
     explains: [member-down, member-degraded, connections-failing, resources-outside-baseline, connectivity, leadership, history, progress, rounds]
@@ -98,7 +139,7 @@ causes:
     explains: [proposals-failing, leadership, progress]
     remedy: Run `iostat -x 1 5` on {host} and check for other writers on the disk of {member}.
   network-slow:
-    summary: The round-trip time between members is above its threshold.
+    summary: Messages between members arrive late, as over a lossy or saturated link.
     when: [peer-round-trip-slow]
     likelihood: likely
     explains: [proposals-failing, connectivity, leadership, progress]
@@ -144,6 +185,18 @@ remedies:
   unknown.bad-response: To see what is wrong with the response, {inspect}.
   unknown.moved: Correct the address of {member} in the agent's configuration (now {url}). Its peers reach it, so it is running.
   unknown.unreachable: "{member} is still not responding and may be starting. {log:error|warn|tls|certificate}."
+  unknown.not-serving:
+    - if: [detail.reason=cut-off]
+      step: Check the network between {member} and {leader-name} in both directions (ping, firewall rules, peer certificates).
+    - if: [detail.reason=lagging]
+      step: Check the disk (`iostat -x 1 5`) and CPU load of {member} on {host}, and its bandwidth to {leader-name}.
+    - if: [detail.reason=stalled]
+      step: Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`).
+    - if: [detail.reason=starting]
+      step: "{member} has not finished starting. {log:error|warn|snapshot}."
+    - if: [detail.reason=unhealthy]
+      step: "{member} fails its own health check or accepts no new connections. {log:health|error|timed out}."
+    - Check that {member} is running on {host} and that its network is stable (`mtr`).
   unknown.recovering: Wait for the remaining conditions to clear.
   unknown.restored: The agent has just restarted and is checking the evidence again. Read this incident again in 10 seconds.
 

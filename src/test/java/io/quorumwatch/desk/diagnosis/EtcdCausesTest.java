@@ -30,8 +30,11 @@ class EtcdCausesTest {
                         .toList());
     }
 
+    /** The last update before the fault was repaired. */
     private static Incident latest(String recording) {
-        List<Incident> updates = updates(recording);
+        List<Incident> updates = updates(recording).stream()
+                .filter(incident -> !incident.firstCause().recovered())
+                .toList();
         assertThat(updates).isNotEmpty();
         return updates.get(updates.size() - 1);
     }

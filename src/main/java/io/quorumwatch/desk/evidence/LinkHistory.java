@@ -1,0 +1,136 @@
+package io.quorumwatch.desk.evidence;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** How the link between two members has behaved while both responded to scrapes. */
+public final class LinkHistory {
+
+    /** The two ends are scraped at different times, and notice a failure or a repair at different times. */
+    private static final Duration ENDS_AGREE_WITHIN = Duration.ofSeconds(3);
+
+    /** A state that lasted this long was not just a step between two others. */
+    private static final Duration SETTLED = Duration.ofSeconds(8);
+
+    private static final int MAX_MEMBERS = 64;
+
+    private enum State {
+        UNKNOWN,
+        UP,
+        DOWN_AT_FIRST,
+        DOWN_AT_SECOND,
+        DOWN
+    }
+
+    private final MemberCase first;
+    private final MemberCase second;
+    private final Episodes interruptions = new Episodes();
+    private State state = State.UNKNOWN;
+    private Instant since = Instant.EPOCH;
+
+    /** When the link was last down both ways, unless it has been up for a while since. */
+    private @Nullable Instant cutUntil;
+
+    private LinkHistory(MemberCase first, MemberCase second) {
+        this.first = first;
+        this.second = second;
+    }
+
+    /** One empty history for each pair of members; none in a group that is too large to report its links. */
+    static List<LinkHistory> among(List<MemberCase> members) {
+        List<LinkHistory> links = new ArrayList<>();
+        for (int i = 0; i < members.size() && members.size() <= MAX_MEMBERS; i++) {
+            for (int j = i + 1; j < members.size(); j++) {
+                links.add(new LinkHistory(members.get(i), members.get(j)));
+            }
+        }
+        return links;
+    }
+
+    void update(Instant at) {
+        State next = observe();
+        if (next == state) {
+            return;
+        }
+        if (!at.isBefore(since.plus(SETTLED))) {
+            cutUntil = state == State.DOWN ? at : state == State.UP ? null : cutUntil;
+        }
+        if (isSaturated(at)) {
+            interruptions.clear();
+        } else if (next == State.UNKNOWN || first.isReconnecting(at) || second.isReconnecting(at)) {
+            interruptions.discard(at);
+        } else if (next == State.UP) {
+            interruptions.end(at);
+        } else if (state == State.UP) {
+            interruptions.begin(at);
+            interruptions.blameNetwork();
+        }
+        state = next;
+        since = at;
+    }
+
+    private State observe() {
+        Boolean atFirst = first.linkedTo(second);
+        Boolean atSecond = second.linkedTo(first);
+        if (atFirst == null || atSecond == null) {
+            return State.UNKNOWN;
+        }
+        if (atFirst) {
+            return atSecond ? State.UP : State.DOWN_AT_SECOND;
+        }
+        return atSecond ? State.DOWN_AT_FIRST : State.DOWN;
+    }
+
+    /** The link as conditions name it. */
+    public String name() {
+        return first.name() + "->" + second.name();
+    }
+
+    /** Whether one of its ends is a follower whose entries arrive too slowly. */
+    public boolean isSaturated(Instant now) {
+        return first.fallsBehind(now) || second.fallsBehind(now);
+    }
+
+    public MemberCase first() {
+        return first;
+    }
+
+    public MemberCase second() {
+        return second;
+    }
+
+    /** Whether the subject names this link, in either direction. */
+    public boolean isNamed(String subject) {
+        return subject.equals(name()) || subject.equals(second.name() + "->" + first.name());
+    }
+
+    public boolean hasEnd(MemberCase member) {
+        return first == member || second == member;
+    }
+
+    /** Whether at least one end reports it as down. */
+    public boolean isDown() {
+        return state != State.UP && state != State.UNKNOWN;
+    }
+
+    /** The end that has lost the link while the other keeps it; null if they agree, or if a full cut may still be healing. */
+    public @Nullable MemberCase onlyEndDown(Instant now) {
+        if (now.isBefore(since.plus(ENDS_AGREE_WITHIN))
+                || (cutUntil != null && now.isBefore(cutUntil.plus(MissingEdges.BONDS_AGAIN)))) {
+            return null;
+        }
+        return state == State.DOWN_AT_FIRST ? first : state == State.DOWN_AT_SECOND ? second : null;
+    }
+
+    /** Since when it has been in its present state. */
+    public Instant since() {
+        return since;
+    }
+
+    public Episodes interruptions() {
+        return interruptions;
+    }
+}
