@@ -54,7 +54,7 @@ final class MemberProber {
             Duration timeout = Collections.max(List.of(MIN_TIMEOUT, cluster.scrapeTimeout()));
             Duration interval = cluster.options().probeEvery();
             PeerCertificates peers = new PeerCertificates(
-                    url -> PeerHandshake.run(vertx, url, timeout),
+                    url -> PeerHandshake.run(vertx, url, PeerCertificates.TIMEOUT),
                     members,
                     Objects.requireNonNullElse(interval, PeerCertificates.QUIET_INTERVAL));
             return interval == null || plan.requests().isEmpty()

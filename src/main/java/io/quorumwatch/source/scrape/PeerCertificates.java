@@ -29,6 +29,12 @@ final class PeerCertificates {
     /** A result outlasts a restart of its member or a network fault, but not a port that stays closed to the agent. */
     static final Duration RETENTION = Duration.ofMinutes(15);
 
+    /** Nothing waits for a handshake, and the first one of a busy agent is slow. */
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** A port that gave no result is retried this often at the probe interval. */
+    private static final int MAX_RETRIES = 5;
+
     private static final int MAX_PORTS = 32;
 
     private static final class Port {
@@ -37,6 +43,7 @@ final class PeerCertificates {
         private Instant startedAt = Instant.MIN;
         private Instant readAt = Instant.MIN;
         private boolean running;
+        private int failures;
     }
 
     private final Function<URI, Future<PeerCertificate>> handshake;
@@ -81,7 +88,9 @@ final class PeerCertificates {
 
     private void checkDue(Instant now) {
         ports.forEach((url, port) -> {
-            boolean urgent = urgentAt.isAfter(port.startedAt) || (port.result != null && port.result.invalidAt(now));
+            boolean urgent = urgentAt.isAfter(port.startedAt)
+                    || (port.failures > 0 && port.failures <= MAX_RETRIES)
+                    || (port.result != null && port.result.invalidAt(now));
             Duration interval = urgent || probeInterval.compareTo(QUIET_INTERVAL) > 0 ? probeInterval : QUIET_INTERVAL;
             if (!port.running && (!port.startedAt.plus(interval).isAfter(now) || port.startedAt.isAfter(now))) {
                 check(url, port, now);
@@ -98,6 +107,7 @@ final class PeerCertificates {
         port.running = true;
         var unused = handshake.apply(url).onSuccess(result -> {
             port.running = false;
+            port.failures = result.expiry() == null ? port.failures + 1 : 0;
             if (result.expiry() != null) {
                 port.readAt = now;
             }

@@ -87,6 +87,22 @@ class GrayFailuresTest {
         assertThat(run.incidentAt(END).resolved()).isTrue();
     }
 
+    /** The check shows the peer certificate of m0 as valid until second 22, for another address from 44, and as correct from 64. */
+    @Test
+    void anExpiredOrMisnamedPeerCertificateRefusesEveryRestart() {
+        Replayed run = Replayed.of("findings/etcd/peer-certificates-checked");
+
+        assertThat(run.incidentAt(18).firstCause().next())
+                .startsWith("Renew the peer certificate of m0")
+                .contains("127.0.0.1:50645");
+        assertThat(onlyStep(run, 34, 42, "peer-certificate-invalid")).contains("-connect 127.0.0.1:50645");
+        for (String member : List.of("m0", "m1", "m2")) {
+            assertThat(run.adviceAt(30, member).safe()).isFalse();
+            assertThat(run.adviceAt(62, member).message()).contains("peer certificate of m0 does not name the host");
+            assertThat(run.adviceAt(END, member).safe()).isTrue();
+        }
+    }
+
     /** m0 is removed at second 18, and a supervisor keeps starting it until 95. */
     @Test
     void aRemovedMemberThatKeepsExitingHasNotLostItsData() {

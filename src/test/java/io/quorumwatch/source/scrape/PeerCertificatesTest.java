@@ -82,6 +82,16 @@ class PeerCertificatesTest {
     }
 
     @Test
+    void retriesAFailedHandshakeSoonButNotForever() {
+        presented = PeerCertificate.skipped(CONFIGURED.toString(), "closed");
+
+        probe(0, 10);
+        assertThat(contacted).hasSize(2);
+        probe(20, 290);
+        assertThat(contacted).hasSize(6);
+    }
+
+    @Test
     void forgetsAUrlThatIsNoLongerListed() {
         probe(0, 0);
         certificates.listed(List.of(), START.plusSeconds(40));
