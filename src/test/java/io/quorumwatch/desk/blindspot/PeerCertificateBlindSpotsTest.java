@@ -35,7 +35,7 @@ class PeerCertificateBlindSpotsTest {
                 Replay.Sight.ALL);
         List<ClusterState> states = new ArrayList<>();
         replay.showStates(states::add);
-        Replayed.of(directory, replay);
+        var unused = Replayed.of(directory, replay);
         return PeerCertificateBlindSpots.of(states.get(states.size() - 1));
     }
 }
