@@ -96,9 +96,9 @@ public final class EventLog extends VerticleBase {
 
     private static LogEntry entry(AgentDoubt doubt) {
         return LogEntry.of(Level.WARN, "state_transition", ClusterConfig.AGENT)
-                .with("state_type", "evaluation")
-                .with("previous", "active")
-                .with("new", "suspended")
+                .with("state_type", "doubt")
+                .with("previous", "sure")
+                .with("new", "doubting")
                 .with("reason", doubt.reason())
                 .with("duration_ms", doubt.lostMillis())
                 .with("until", doubt.until());

@@ -59,7 +59,7 @@ final class HealthStory {
         if (is.reason() != null) {
             return is.reason();
         }
-        return UnknownReason.NOT_LOOKED_YET.word().equals(was.reason()) ? "evaluated" : "recovered";
+        return UnknownReason.NOT_LOOKED_YET.word().equals(was.reason()) ? "looked" : "recovered";
     }
 
     private static LogEntry transition(HealthStatus was, HealthStatus is, String cluster) {

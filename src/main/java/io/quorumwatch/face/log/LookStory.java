@@ -88,7 +88,7 @@ final class LookStory {
             return reading.failure().word();
         }
         if (state == MemberState.HUNG) {
-            return "evaluated";
+            return "judged";
         }
         return reading.restarted() ? "restarted" : "reported";
     }

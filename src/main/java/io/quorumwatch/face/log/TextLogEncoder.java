@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,21 @@ final class TextLogEncoder extends EncoderBase<ILoggingEvent> {
 
     private static final byte[] NOTHING = {};
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_.:/@+>-]{1,256}");
+
+    /** Plain words for released values of {@code state_transition}, which the JSON format keeps. */
+    private static final Map<Object, Object> PLAIN_WORDS = Map.of(
+            "looked",
+            "evaluated",
+            "judged",
+            "evaluated",
+            "doubt",
+            "evaluation",
+            "sure",
+            "active",
+            "doubting",
+            "suspended");
+
+    private static final Set<String> STATE_FIELDS = Set.of("state_type", "previous", "new", "reason");
 
     private final Supplier<ZoneId> zone;
 
@@ -41,7 +58,9 @@ final class TextLogEncoder extends EncoderBase<ILoggingEvent> {
                 line.append(' ');
                 word(line, name);
                 line.append('=');
-                word(line, value);
+                boolean isState =
+                        value != null && entry.msg().equals("state_transition") && STATE_FIELDS.contains(name);
+                word(line, isState ? PLAIN_WORDS.getOrDefault(value, value) : value);
             }
         });
         return line.append('\n').toString().getBytes(StandardCharsets.UTF_8);

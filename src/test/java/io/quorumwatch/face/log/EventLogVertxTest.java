@@ -68,7 +68,7 @@ class EventLogVertxTest {
         fail("acme");
         doubt();
         assertThat(lines.poll(10, TimeUnit.SECONDS))
-                .contains("\"state_type\":\"evaluation\"", "\"reason\":\"paused\"", "\"duration_ms\":2500");
+                .contains("\"state_type\":\"doubt\"", "\"reason\":\"paused\"", "\"duration_ms\":2500");
     }
 
     @Test

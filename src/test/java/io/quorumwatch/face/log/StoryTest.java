@@ -135,7 +135,7 @@ class StoryTest {
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.fields())
                         .containsEntry("new", MemberState.HUNG)
-                        .containsEntry("reason", "evaluated"));
+                        .containsEntry("reason", "judged"));
         assertThat(see("a", FOLLOWING))
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.fields())
@@ -229,7 +229,7 @@ class StoryTest {
         assertThat(health.take(report(HealthStatus.READY)).get(0).fields())
                 .containsEntry("component", "leader")
                 .containsEntry("new", HealthStatus.READY)
-                .containsEntry("reason", "evaluated");
+                .containsEntry("reason", "looked");
     }
 
     private void later(long seconds) {
