@@ -15,17 +15,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JavaApiTest {
 
-    @Test
-    void keepsEveryReleasedClassAndMember(@TempDir Path directory) throws Exception {
+    /** Each jar has the classes that its release's manual offers, and every type in their signatures. */
+    @ParameterizedTest
+    @ValueSource(strings = {"api.jar", "api-80e2604b.jar"})
+    void keepsEveryReleasedClassAndMember(String release, @TempDir Path directory) throws Exception {
         Options options = Options.newDefault();
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
                         .compare(
-                                new JApiCmpArchive(Released.file("api.jar").toFile(), "released"),
+                                new JApiCmpArchive(Released.file(release).toFile(), "released"),
                                 new JApiCmpArchive(currentJar(directory), "current"))
                         .stream()
                         .filter(type -> type.getOldClass().isPresent())
