@@ -43,7 +43,7 @@ public final class SignalNeeds {
                 Condition.MEMBER_LAGGING,
                 Condition.CATCH_UP_STUCK,
                 Condition.COMMIT_FROZEN);
-        needed(Signal.IN_GROUP, Condition.MEMBER_BOOTING);
+        needed(Signal.IN_GROUP, Condition.MEMBER_BOOTING, Condition.MEMBER_NOT_SERVING);
         needed(Signal.GROUP_ACTIVITY, Condition.MEMBER_HUNG);
         needed(
                 Signal.ROUNDS_FINALIZED,

@@ -17,6 +17,14 @@ final class ImpactRule {
 
     private ImpactRule() {}
 
+    /** Whether the state can say anything: after a start or a pause of the agent, no member has a current scrape. */
+    static boolean isObservable(ClusterState state, Instant now) {
+        Instant oldest = now.minus(state.plan().cluster().readingsLast());
+        return state.members().stream()
+                .map(ObservedMember::latest)
+                .anyMatch(latest -> latest != null && latest.answeredAt().isAfter(oldest));
+    }
+
     static Impact of(ClusterState state, Readiness readiness, Instant now) {
         Map<String, String> members = new HashMap<>();
         for (ObservedMember member : state.members()) {

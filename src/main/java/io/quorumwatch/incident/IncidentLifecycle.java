@@ -219,7 +219,9 @@ public final class IncidentLifecycle {
                 // Keeping the old list when nothing changed spares the garbage collector.
                 before != null && before.causes().equals(causes) ? before.causes() : causes,
                 null,
-                ImpactRule.of(file.state(), readiness, now));
+                before == null || ImpactRule.isObservable(file.state(), now)
+                        ? ImpactRule.of(file.state(), readiness, now)
+                        : before.impact());
         boolean changed = before != null && (differs(before, current) || finder.adviceChanged() || caveats.added());
         open = changed ? current.in(IncidentState.CHANGED) : current;
         return before == null || changed ? open : null;

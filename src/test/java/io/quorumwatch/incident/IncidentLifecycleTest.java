@@ -127,7 +127,9 @@ class IncidentLifecycleTest {
         assertThat(committee.ledger.isUrgent()).as("it is repeated").isFalse();
         committee.parts("[1, 1, 1]");
         assertThat(committee.ledger.isUrgent()).as("the bonds form other parts").isTrue();
-        assertThat(review()).isNull();
+        assertThat(news().causes())
+                .as("no side has a majority")
+                .anyMatch(cause -> cause.next().contains("any member"));
         committee.calms("member-lagging", "m1");
         assertThat(review()).isNull();
         committee.calms("member-lagging", "m1");

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,6 +61,24 @@ class SuccessiveFaultsTest {
         Incident over = Objects.requireNonNull(watch.latest().get(lasting.id()));
         assertThat(over.resolved()).isTrue();
         assertThat(over.firstCause().cause()).as("%s", over.causes()).isEqualTo(cause);
+    }
+
+    @Test
+    void briefFaultsThatAreOverDoNotOutrankTheNextOne() {
+        SimulatedWatch watch = new SimulatedWatch(3, 1, true);
+        watch.watchFor(UNTIL_RUNNING);
+        for (int repeat = 0; repeat < 3; repeat++) {
+            watch.inject(Fault.SLOW, "server-2");
+            watch.watchFor(Duration.ofSeconds(5));
+            watch.committee().heal();
+            watch.watchFor(Duration.ofSeconds(6));
+        }
+        watch.watchFor(Duration.ofSeconds(10));
+        watch.inject(Fault.NO_PARTICIPANTS);
+        watch.watchFor(AT_WORK);
+
+        Incident incident = newest(watch);
+        assertThat(incident.firstCause().cause()).as("%s", incident.causes()).isEqualTo("clients-absent");
     }
 
     private static Incident newest(SimulatedWatch watch) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The promises of member readiness, over seeded histories of a modelled etcd cluster whose clients are the ground truth. */
 class ServingPropertyTest {
 
+    private static final Profiles PROFILES = Profiles.load();
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final List<String> NAMES = List.of("m0", "m1", "m2");
     private static final int BOUND_SECONDS = 15;
@@ -59,8 +60,8 @@ class ServingPropertyTest {
     private int victim;
     private Fault fault;
     private boolean restarted;
-    private final List<Long> committed = new ArrayList<>();
-    private final long[] applied = new long[3];
+    private final List<Double> committed = new ArrayList<>();
+    private final double[] applied = new double[3];
     private final int[] probedAt = new int[3];
     private final boolean[] healthy = {true, true, true};
 
@@ -99,13 +100,11 @@ class ServingPropertyTest {
         assertThat(state.serving("m0", now().plusSeconds(5)).label()).isEqualTo("unknown");
     }
 
-    private static final Profiles PROFILES = Profiles.load();
-
     /** Checks every member after each second, and the victim once it has had time to change. */
     private void run(int seconds, int settling) {
         for (int elapsed = 1; elapsed <= seconds; elapsed++) {
             second++;
-            long last = committed.isEmpty() ? 0 : committed.get(committed.size() - 1);
+            double last = committed.isEmpty() ? 0 : committed.get(committed.size() - 1);
             committed.add(last + (second < electionEnds ? 0 : 1 + random.nextInt(50)));
             List<Integer> order = new ArrayList<>(List.of(0, 1, 2));
             Collections.shuffle(order, random);

@@ -94,6 +94,10 @@ final class ServingRules implements RaftRules.Part {
         Stability stability = view.state().stability(member.name());
         if (member.learns()) {
             findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);
+        } else if (member.seen(now)
+                && !member.signals().has(Signal.LEADS)
+                && !member.signals().has(Signal.IN_GROUP)) {
+            findings.reportUnknown(MEMBER_NOT_SERVING, member.name(), UnknownReason.NO_SIGNAL, Map::of);
         } else if (!serving.fails() && stability.droppedOutRecently(now)) {
             findings.reportUnsettled(MEMBER_NOT_SERVING, member.name(), since, evidence);
         } else if (serving.serves()) {
@@ -105,7 +109,7 @@ final class ServingRules implements RaftRules.Part {
         } else if (isExpected(serving, member)
                 && now.isBefore(since.plus(view.plan().bootsWithin()))) {
             findings.reportUnknown(MEMBER_NOT_SERVING, member.name(), UnknownReason.BOOTING, evidence);
-        } else if (member.observed().status().alarmed()) {
+        } else if (member.observed().status().alarmed() || member.signals().isTrue(Signal.DEGRADED)) {
             findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);
         } else {
             findings.reportTrue(MEMBER_NOT_SERVING, member.name(), since, evidence);
@@ -116,7 +120,6 @@ final class ServingRules implements RaftRules.Part {
     private static boolean isExpected(Serving serving, MemberView member) {
         return serving.reason() == Serving.Reason.STARTING
                 || member.signals().isTrue(Signal.DEFRAGMENTING)
-                || member.signals().isTrue(Signal.DEGRADED)
                 || member.signals().isTrue(Signal.CHANGES_LEAD);
     }
 

@@ -112,6 +112,7 @@ class IncidentRoutesVertxTest {
     void showsOneAsTheEventBusTellsIt() throws Exception {
         Incident incident = says(stall());
         JsonObject shown = site.json(PATH + "/" + incident.id());
+        assertThat(shown.getJsonObject("impact").remove("summary")).isEqualTo("acme may not be serving.");
         assertThat(shown).isEqualTo(new JsonObject(JsonForm.of(incident)));
         assertThat(shown.getString("kind")).isEqualTo("incident");
         assertThat(shown.getJsonArray("causes").getJsonObject(0).getString("cause"))

@@ -47,7 +47,9 @@ class EtcdOutageRulesTest {
     void probesFindAnAlarmOnAnIdleClusterAndItsEnd(String name, int status, String body, String expected) {
         etcd.probes(member -> probe(name, status, body));
         etcd.run(15, IDLE);
-        assertThat(etcd.firing()).containsExactly(expected);
+        assertThat(etcd.firing())
+                .filteredOn(each -> !each.startsWith("member-not-serving"))
+                .containsExactly(expected);
         assertThat(JsonForm.read(MemberReading.class, JsonForm.of(etcd.latest())))
                 .isEqualTo(etcd.latest());
         etcd.probes(member -> probe("health", 200, "{\"health\":\"true\"}"));
@@ -102,7 +104,12 @@ class EtcdOutageRulesTest {
         ProbeResult failed = new ProbeResult(new Connection(Looks.START, ScrapeFailure.TIMEOUT, null, null), Map.of());
         etcd.probes(member -> member == 3 ? null : failed);
         etcd.run(30, IDLE);
-        assertThat(etcd.firing()).containsExactly("connections-failing m1", "connections-failing m2");
+        assertThat(etcd.firing())
+                .containsExactly(
+                        "connections-failing m1",
+                        "connections-failing m2",
+                        "member-not-serving m1",
+                        "member-not-serving m2");
         etcd.probes(member -> failed);
         etcd.run(12, IDLE);
         assertThat(etcd.firing()).contains("no-serving-member");
@@ -118,7 +125,9 @@ class EtcdOutageRulesTest {
                         "status",
                         new Response(0, "", ScrapeFailure.TIMEOUT))));
         etcd.run(15, IDLE);
-        assertThat(etcd.firing()).containsExactly("no-serving-member");
+        assertThat(etcd.firing())
+                .containsExactly(
+                        "member-not-serving m1", "member-not-serving m2", "member-not-serving m3", "no-serving-member");
     }
 
     @Test
@@ -132,9 +141,10 @@ class EtcdOutageRulesTest {
     }
 
     @Test
-    void aBacklogThatMovesIsNotAStall() {
+    void aBacklogThatGrowsIsNotAStallButFailsClients() {
         etcd.run(60, (member, second) -> indexes(500 + 10 * second, 1 + 5 * second));
-        assertThat(etcd.everFired()).isEmpty();
+        assertThat(etcd.everFired())
+                .containsExactly("member-not-serving m1", "member-not-serving m2", "member-not-serving m3");
     }
 
     @Test

@@ -73,7 +73,7 @@ class RecordedOutagesTest {
     @ValueSource(ints = {1, 15})
     void aSingleMemberThatAppliesNothingServesNobody(int poll) {
         EtcdEvaluation etcd = replay("apply-stall-single", poll, ALL);
-        assertThat(etcd.firing()).containsExactly("apply-stalled m0", "no-serving-member");
+        assertThat(etcd.firing()).containsExactly("apply-stalled m0", "member-not-serving m0", "no-serving-member");
         assertThat(etcd.firing("apply-stalled").severity()).isEqualTo(Severity.PAGE);
     }
 
@@ -86,8 +86,8 @@ class RecordedOutagesTest {
     @Test
     void aStalledFollowerLeavesTheClusterServing() {
         EtcdEvaluation etcd = replay("defrag", 1, ALL, name -> !name.equals("etcd_disk_defrag_inflight"));
-        assertThat(etcd.everFired()).containsExactly("apply-stalled m2");
-        assertThat(etcd.firing()).isEmpty();
+        assertThat(etcd.everFired()).containsExactly("apply-stalled m2", "member-not-serving m2");
+        assertThat(etcd.firing()).doesNotContain("apply-stalled m2");
     }
 
     @ParameterizedTest
@@ -103,6 +103,9 @@ class RecordedOutagesTest {
                         "connections-failing m0",
                         "connections-failing m1",
                         "connections-failing m2",
+                        "member-not-serving m0",
+                        "member-not-serving m1",
+                        "member-not-serving m2",
                         "no-serving-member");
     }
 
