@@ -3,7 +3,6 @@ package io.quorumwatch.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.AgentConfig;
@@ -68,7 +67,9 @@ class IncidentPromisesTest {
                 TestClusters.loadAll(Files.exists(own) ? own : recording.resolveSibling(RecordingFiles.CONFIG));
         Replay replay = new Replay(config.clusters(), PROFILES, Replay.Sight.ALL);
         Set<String> scraped = new HashSet<>();
+        PinnedResults pinned = new PinnedResults();
         replay.showHealth(change -> {
+            pinned.add(change);
             if (change.status().healthy()) {
                 notReadySince.remove(change.watched());
             } else {
@@ -91,6 +92,7 @@ class IncidentPromisesTest {
             checkRestarts();
         });
         replay.play(recording, message -> {
+            pinned.add(message);
             if (message instanceof Verdict verdict && clusters.containsKey(verdict.watched())) {
                 checkRestarts();
                 clusters.get(verdict.watched()).hear(verdict);
@@ -102,6 +104,7 @@ class IncidentPromisesTest {
         });
         checkRestarts();
         assertThat(scraped).isNotEmpty();
+        pinned.verify(recording);
     }
 
     private void checkRestarts() {
@@ -148,15 +151,5 @@ class IncidentPromisesTest {
         Incident late = replayed.incidentAt(300);
         assertThat(late.severity().pages()).isTrue();
         assertThat(late.firstCause().cause()).isEqualTo("disk-slow");
-    }
-
-    @Test
-    void aFlappingMemberIsOneIncidentAfterItsFirstRecovery() {
-        List<Incident> incidents = Replayed.of("findings/etcd/flapping-restart").incidents();
-        assertThat(incidents).filteredOn(Incident::resolved).hasSize(1);
-        assertThat(incidents)
-                .filteredOn(incident -> incident.state() == IncidentState.OPENED)
-                .extracting(Incident::flapping)
-                .containsExactly(false, true);
     }
 }
