@@ -5,6 +5,8 @@ diagnoses:
   - io.quorumwatch.profile.etcd.IdleLearnerDiagnosis
   - io.quorumwatch.profile.etcd.DiskDiagnosis
   - io.quorumwatch.profile.etcd.JoinDiagnosis
+  - io.quorumwatch.profile.etcd.CrashLoopDiagnosis
+  - io.quorumwatch.profile.etcd.RoundTripDiagnosis
   - io.quorumwatch.profile.etcd.PeerCertificateDiagnosis
 
 symptoms:
@@ -148,23 +150,6 @@ causes:
     remedy: >-
       Wait for {member} to receive and load the snapshot. Do not restart it or the leader, because the transfer would start over. If it
       takes too long or repeats, check the bandwidth from {leader-name} to {host} and the disk of {member}.
-  data-directory-lost:
-    summary: A member exits on every start before it serves, as it does when its data directory is lost.
-    explains: [member-down, crash-loop, connections-failing, connectivity, leadership, progress]
-    before: member-stopped
-    remedy:
-      - if: [healthy-majority]
-        backup: >-
-          {log:tocommit|already been bootstrapped|panic|fatal}. "tocommit is out of range" or "has already been bootstrapped" means that its
-          data is gone; fix any other error instead. Check that --data-dir is right and mounted (`findmnt`). If the data is gone, starting
-          {member} again cannot work: point etcdctl at {detail.healthy_member} and take a backup with
-          `etcdctl snapshot save backup-$(date +%s).db`.
-        destructive: >-
-          Then stop {member}, move its data directory aside, run `etcdctl member remove {detail.id}` and
-          `etcdctl member add {member} --peer-urls={detail.peer_url}`, and start it with an empty data directory and the printed settings.
-      - >-
-        {log:tocommit|already been bootstrapped|panic|fatal}, and check that --data-dir is right and mounted (`findmnt`). A member without
-        its data must be removed and added again, but only when the others are a healthy majority.
   cluster-id-mismatch:
     summary: An added member runs but has not joined, as when it was started as a new cluster and so has another cluster id.
     explains: [member-down, member-booting, connections-failing, connectivity, leadership, progress]
@@ -221,6 +206,19 @@ remedies:
   unmonitored-member-down: >-
     Find member {detail.id} with `etcdctl member list`, start it if it is down, and make sure that the agent's configuration or discovery
     lists it.
+  crash-loop.failed-starts:
+    - if: [healthy-majority]
+      backup: >-
+        {log:no space left|tocommit|already been bootstrapped|panic|fatal}. For "no space left on device", free space on its disk (`df`); it
+        then starts with its data. Only "tocommit is out of range" or "has already been bootstrapped" means that its data is gone; fix any
+        other error instead. Check that --data-dir is right and mounted (`findmnt`). If the data is gone, starting {member} again cannot
+        work: point etcdctl at {detail.healthy_member} and take a backup with `etcdctl snapshot save backup-$(date +%s).db`.
+      destructive: >-
+        Only if the data is gone, stop {member}, move its data directory aside, run `etcdctl member remove {detail.id}` and
+        `etcdctl member add {member} --peer-urls={detail.peer_url}`, and start it with an empty data directory and the printed settings.
+    - >-
+      {log:no space left|tocommit|already been bootstrapped|panic|fatal}, and check that --data-dir is right, mounted (`findmnt`) and not
+      full (`df`). A member without its data must be removed and added again, but only when the others are a healthy majority.
   member-stopped.removed:
     - if: [healthy-majority]
       backup: >-

@@ -118,6 +118,9 @@ signals:
     - {metrics: [etcd_network_peer_received_bytes_total], how: sum, labels: {From: "0"}}
   fsync-wait-seconds:
     - {metrics: [etcd_disk_wal_fsync_duration_seconds_count], how: derived}
+  # Low for a member whose only slow link leads to a peer with a slow network.
+  second-slowest-link-seconds:
+    - {metrics: [etcd_network_peer_round_trip_time_seconds_sum, etcd_network_peer_round_trip_time_seconds_count], how: derived}
   # From the probe of the peer port, which is found by the member's id.
   peer-certificate-wrong-name:
     - {metrics: [etcd_server_id], how: derived}

@@ -72,7 +72,8 @@ final class CauseGraph {
         if (cause.equals(Cause.PLANNED_WORK)) {
             return PlannedWork.canInclude(file, condition);
         }
-        CauseSpec spec = file.runbook().cause(cause);
+        // Between its starts, a member in a crash loop is a stopped one.
+        CauseSpec spec = file.runbook().cause(cause.equals(Condition.CRASH_LOOP.key()) ? Cause.MEMBER_STOPPED : cause);
         return cause.equals(condition) || (spec != null && spec.explains().contains(condition));
     }
 

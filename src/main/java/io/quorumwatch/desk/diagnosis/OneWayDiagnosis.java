@@ -27,10 +27,22 @@ final class OneWayDiagnosis implements Diagnosis {
 
     @Override
     public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
-        return !other.cause().equals(Cause.LINK_ONE_WAY)
-                        && NetworkDiagnosis.restsOnlyOn(other, file, link -> receiver(link, now) != null)
+        boolean crossed = other.cause().equals(Cause.NETWORK_PARTITION) && crossesPartition(file, now);
+        return crossed
+                        || (!other.cause().equals(Cause.LINK_ONE_WAY)
+                                && NetworkDiagnosis.restsOnlyOn(other, file, link -> receiver(link, now) != null))
                 ? List.of(new Fact(Truth.TRUE, () -> "messages still pass in one direction"))
                 : List.of();
+    }
+
+    /** Two sides are not partitioned while messages pass between them, whatever silences their other links. */
+    private static boolean crossesPartition(CaseFile file, Instant now) {
+        List<List<String>> sides = file.shape().parts();
+        return sides.size() == 2
+                && file.links().stream()
+                        .anyMatch(link -> receiver(link, now) != null
+                                && sides.get(0).contains(link.first().name())
+                                        != sides.get(0).contains(link.second().name()));
     }
 
     /** The end at which nothing arrives; null unless the link works one way. */

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A member that responds to scrapes and falls behind because of its disk. Restarting it does not help, and its network is not at fault. */
 public final class DiskDiagnosis implements Diagnosis {
@@ -50,7 +51,16 @@ public final class DiskDiagnosis implements Diagnosis {
 
     @Override
     public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
-        MemberCase member = file.member(other.subject());
+        String subject = other.subject();
+        if (subject != null && other.cause().equals(Cause.LINK_CUT)) {
+            // A stalled member sends nothing, so the silence of its links says nothing about the network.
+            return file.links().stream()
+                    .filter(link -> link.isNamed(subject))
+                    .flatMap(link -> Stream.of(stalled(link.first()), stalled(link.second())))
+                    .filter(Fact::isTrue)
+                    .toList();
+        }
+        MemberCase member = file.member(subject);
         if (member == null || !LOOKALIKES.contains(other.cause())) {
             return List.of();
         }

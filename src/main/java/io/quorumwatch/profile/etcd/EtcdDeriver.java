@@ -37,6 +37,7 @@ public final class EtcdDeriver implements Deriver {
     private static final int INTERNAL_DESCRIPTORS = 10;
 
     private final Map<String, EtcdMember> members = new HashMap<>();
+    private final RoundTrips roundTrips = new RoundTrips();
     private final boolean probesEnabled;
 
     public EtcdDeriver(ClusterConfig cluster) {
@@ -63,12 +64,13 @@ public final class EtcdDeriver implements Deriver {
                 .max()
                 .orElse(0);
         return members.computeIfAbsent(reading.member(), name -> new EtcdMember(probesEnabled))
-                .enrich(reading, look.probe(), page, highestCommit);
+                .enrich(reading, look.probe(), page, highestCommit, roundTrips.update(reading, page));
     }
 
     @Override
     public void keepOnly(Set<String> names) {
         members.keySet().retainAll(names);
+        roundTrips.keepOnly(names);
     }
 
     private static double value(PageIndex page, String name) {

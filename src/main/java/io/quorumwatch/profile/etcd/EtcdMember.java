@@ -51,7 +51,12 @@ final class EtcdMember {
         this.probesEnabled = probesEnabled;
     }
 
-    MemberReading enrich(MemberReading reading, @Nullable ProbeResult latest, PageIndex page, double highestCommit) {
+    MemberReading enrich(
+            MemberReading reading,
+            @Nullable ProbeResult latest,
+            PageIndex page,
+            double highestCommit,
+            double secondSlowestLink) {
         if (!Objects.equals(identity, reading.identity())) {
             identity = reading.identity();
             learner = null;
@@ -71,6 +76,7 @@ final class EtcdMember {
             signals.set(Signal.COMMITTEE_SIZE, Math.max(report.members().size(), knownIds.size()));
         }
         signals.set(DiskSync.MEAN_SIGNAL, FsyncWait.meanSeconds(previous, reading.signals()));
+        signals.set(RoundTrips.SIGNAL, secondSlowestLink);
         previous = reading.signals();
         signals.set(DiskSync.WAIT_SIGNAL, fsyncWait.update(reading, highestCommit));
         List<PeerCertificate> certificates = latest == null ? List.of() : latest.peerCertificates();

@@ -1,9 +1,7 @@
 package io.quorumwatch.profile.etcd;
 
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
@@ -12,7 +10,6 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.desk.evidence.Removal;
 import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.time.Instants;
@@ -30,7 +27,6 @@ import java.util.Set;
 public final class JoinDiagnosis implements Diagnosis {
 
     private static final String SNAPSHOT = "snapshot-in-transfer";
-    private static final String DATA_LOST = "data-directory-lost";
     private static final String MISMATCH = "cluster-id-mismatch";
     private static final String NOT_STARTED = "voter-not-started";
     private static final String ADDED = "member-stopped.added";
@@ -49,8 +45,6 @@ public final class JoinDiagnosis implements Diagnosis {
             MemberEntries.of(file.state(), member.name()).ifPresent(entry -> {
                 List<Fact> snapshot = List.of(receivesSnapshot(file, member, entry));
                 hypotheses.add(hypothesis(SNAPSHOT, member, entry, snapshot, snapshot));
-                hypotheses.add(
-                        hypothesis(DATA_LOST, member, entry, List.of(failsEveryStart(file, member, entry)), List.of()));
                 hypotheses.add(hypothesis(
                         MISMATCH, member, entry, List.of(runsWithoutJoining(file, member, entry, now)), List.of()));
                 if (awaitsFirstStart(member, entry).isTrue()) {
@@ -64,20 +58,6 @@ public final class JoinDiagnosis implements Diagnosis {
                             () -> step(ADDED, member, entry)));
                 }
             });
-            if (file.stands(Condition.CRASH_LOOP, member.name())
-                    && !member.answers()
-                    && Removal.of(file, member) == Truth.TRUE
-                    && MemberEntries.of(file.state(), member.name()).isEmpty()) {
-                Fact removed = new Fact(
-                        Truth.TRUE, () -> member.name() + " keeps being started, but was removed from the cluster");
-                hypotheses.add(new Hypothesis(
-                        Condition.CRASH_LOOP.key(),
-                        member.name(),
-                        List.of(removed),
-                        List.of(),
-                        List.of(),
-                        () -> Step.of("member-stopped.removed", member)));
-            }
         }
         return hypotheses;
     }
@@ -101,11 +81,8 @@ public final class JoinDiagnosis implements Diagnosis {
         }
         return MemberEntries.of(file.state(), member.name())
                 .map(entry -> stopped
-                        ? List.of(failsEveryStart(file, member, entry), awaitsFirstStart(member, entry))
-                        : List.of(
-                                failsEveryStart(file, member, entry),
-                                receivesSnapshot(file, member, entry),
-                                runsWithoutJoining(file, member, entry, now)))
+                        ? List.of(awaitsFirstStart(member, entry))
+                        : List.of(receivesSnapshot(file, member, entry), runsWithoutJoining(file, member, entry, now)))
                 .orElse(List.of());
     }
 
@@ -135,21 +112,6 @@ public final class JoinDiagnosis implements Diagnosis {
                 sender.isPresent() && behind,
                 () -> sender.orElseThrow().name() + " is sending a snapshot to " + member.name(),
                 () -> member.name() + " is not waiting for a snapshot");
-    }
-
-    /** Only starts since its last successful scrape count, and only under the same id: {@code crash-loop} outlasts a repair. */
-    private static Fact failsEveryStart(CaseFile file, MemberCase member, Peer entry) {
-        Verdict loop = file.verdicts().of(Condition.CRASH_LOOP, member.name());
-        MemberReading last = member.page();
-        long failed = loop == null || !file.stands(Condition.CRASH_LOOP, member.name())
-                ? 0
-                : loop.timesUntil(loop.at()).stream()
-                        .filter(start -> last == null || start.isAfter(last.answeredAt()))
-                        .count();
-        return Fact.of(
-                entry.started() && failed >= 2 && (last == null || entry.id().equals(last.identity())),
-                () -> member.name() + " is in the member list, but keeps exiting before it serves",
-                () -> member.name() + " does not keep exiting before it serves");
     }
 
     private static Fact awaitsFirstStart(MemberCase member, Peer entry) {

@@ -106,9 +106,9 @@ final class Hearing {
         }
     }
 
-    /** Whether this member needs messages from the other, as its leader or follower, and has had none since their link was silent. */
+    /** Whether it needs messages from the other, as its leader, follower or rival candidate, and has had none since their link was silent. */
     boolean awaitsReplyFrom(Hearing other) {
-        return (leads || (callsSince != null && other.leads))
+        return (leads || (callsSince != null && other.callsSince != null))
                 && other.identity != null
                 && unanswered.contains(other.identity);
     }

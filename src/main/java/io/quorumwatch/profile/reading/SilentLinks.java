@@ -6,6 +6,7 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A link that a gauge shows as down is up once it has carried messages both ways.
  *
  * <p>If a member shows no page, its leader's page decides. A member that the leader no longer hears has lost its leader and calls every peer,
- * unless it is frozen or gone. A peer that has not heard it since then has no link to it either.
+ * unless it is frozen or gone. A peer that has not heard it since then has no link to it either. While no leader is visible, a
+ * member that campaigns has no link to the peers that do not reply.
  */
 final class SilentLinks {
 
@@ -104,11 +106,8 @@ final class SilentLinks {
             Instant silentSince = Instants.later(member.silentSince(other), other.silentSince(member));
             return !Instants.later(calledSince, silentSince).isAfter(longAgo);
         }
-        Hearing leader = member.leads() ? member : leader(longAgo);
-        if (leader == null) {
-            return false;
-        }
-        Instant lost = Instants.later(leader.callsSince(), leader.lastHeard(peer));
+        Hearing caller = member.leads() ? member : Objects.requireNonNullElse(leader(longAgo), member);
+        Instant lost = Instants.later(caller.callsSince(), caller.lastHeard(peer));
         return !lost.isAfter(longAgo) && !member.lastHeard(peer).isAfter(lost);
     }
 

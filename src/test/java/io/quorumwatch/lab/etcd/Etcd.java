@@ -84,7 +84,8 @@ public final class Etcd implements SystemUnderTest {
             case "exhausted-listener", "exhausted-listeners" -> Set.of("connections-failing");
             case "peer-certificate-expired", "peer-certificate-expired-restart", "peer-certificate-wrong-san" ->
                 Set.of("peer-certificate-invalid");
-            case "wiped-member" -> Set.of("data-directory-lost");
+            // Scrapes do not show why starts fail. The step of this cause tells lost data from other errors.
+            case "wiped-member" -> Set.of("crash-loop");
             case "cluster-id-mismatch" -> Set.of("cluster-id-mismatch");
             case "snapshot-transfer" -> Set.of("snapshot-in-transfer");
             default -> throw new IllegalArgumentException("no accepted causes for " + kind);

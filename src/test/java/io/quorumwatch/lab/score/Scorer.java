@@ -28,6 +28,7 @@ public final class Scorer {
     /** As an accepted cause: no incident is needed, provided that no client failed for long. */
     public static final String NO_INCIDENT = "none";
 
+    private static final String CRASH_LOOP = "crash-loop";
     private static final long CLUSTER_DELAY_MILLIS = 30_000;
     private static final long MEMBER_DELAY_MILLIS = 15_000;
     private static final long SECOND = 1000;
@@ -219,7 +220,8 @@ public final class Scorer {
             if (change.resolved()) {
                 members.entrySet().stream()
                         .flatMap(member -> member.getValue().outages().stream()
-                                .filter(outage -> outlasts(outage, change.at()))
+                                .filter(outage -> outlasts(outage, change.at())
+                                        && !followsSingleCrash(member.getKey(), outage, change.at()))
                                 .map(outage -> "%s resolved at %s; writes through %s failed from %s to %s"
                                         .formatted(
                                                 change.diagnosis(),
@@ -231,6 +233,18 @@ public final class Scorer {
                         .ifPresent(detail -> miss(Check.EARLY_RESOLUTION, detail));
             }
         }
+    }
+
+    /** Until its second crash, a crash loop is the same as a member that was killed and started again. */
+    private boolean followsSingleCrash(String member, Outage outage, long resolvedAt) {
+        List<Outage> earlier = members.get(member).outages().stream()
+                .filter(each -> each.until() <= resolvedAt)
+                .toList();
+        return truth.faults().stream()
+                        .anyMatch(fault -> fault.kind().equals(CRASH_LOOP)
+                                && fault.members().contains(member))
+                && earlier.size() == 1
+                && outage.from() > resolvedAt - SAMPLING_MILLIS;
     }
 
     private boolean outlasts(Outage outage, long resolvedAt) {

@@ -30,6 +30,7 @@ class ScorerTest {
     private final List<Advice> advice = new ArrayList<>();
     private List<Status> health = statuses();
     private List<IncidentChange> incidents = List.of(open(8, "member-stopped", "m0"), resolved(70));
+    private String fault = "kill";
     private Set<String> accepted = Set.of("member-stopped");
 
     @BeforeEach
@@ -114,6 +115,20 @@ class ScorerTest {
     }
 
     @Test
+    void allowsAResolutionOnlyAfterTheFirstCrashOfALoop() {
+        fails("m0", 0, 0);
+        writes.get("m0").replaceAll(write -> new Write(write.at(), write.at() >= 60_000 || write.at() % 20_000 > 8000));
+        incidents = List.of(open(3, "member-stopped", "m0"), resolved(15));
+        assertThat(missed()).contains(Check.EARLY_RESOLUTION);
+        fault = "crash-loop";
+        assertThat(missed()).doesNotContain(Check.EARLY_RESOLUTION);
+        for (int second : List.of(5, 25, 35)) {
+            incidents = List.of(open(3, "member-stopped", "m0"), resolved(second));
+            assertThat(missed()).contains(Check.EARLY_RESOLUTION);
+        }
+    }
+
+    @Test
     void findsAFalseDataLossAlert() {
         incidents =
                 List.of(new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of("history-lost")));
@@ -181,7 +196,7 @@ class ScorerTest {
     private Score score() {
         Truth truth = new Truth(
                 "kv",
-                List.of(new Injected("kill", List.of("m0"))),
+                List.of(new Injected(fault, List.of("m0"))),
                 0,
                 30_000,
                 45_000,

@@ -54,7 +54,7 @@ class GrayFailuresTest {
         Replayed run = Replayed.of("findings/etcd/wiped-data-directory");
 
         assertThat(run.firingAt(40)).contains("crash-loop");
-        assertThat(onlyStep(run, 40, 142, "data-directory-lost"))
+        assertThat(onlyStep(run, 40, 142, "crash-loop"))
                 .containsSubsequence(
                         "Search the log of m0",
                         "snapshot save",

@@ -1,0 +1,14 @@
+clusters:
+- name: 006-crash-loop
+  profile: etcd
+  poll-every: 1s
+  scrape-timeout: 900ms
+  critical: true
+  parameters: {election-timeout: 2s}
+  thresholds: {}
+  members:
+  - {name: m0, role: member, metrics: 'http://10.6.0.2:2379/metrics'}
+  - {name: m1, role: member, metrics: 'http://10.6.1.2:2379/metrics'}
+  - {name: m2, role: member, metrics: 'http://10.6.2.2:2379/metrics'}
+  - {name: m3, role: member, metrics: 'http://10.6.3.2:2379/metrics'}
+  - {name: m4, role: member, metrics: 'http://10.6.4.2:2379/metrics'}
