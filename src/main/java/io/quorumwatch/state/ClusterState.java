@@ -91,7 +91,9 @@ public final class ClusterState {
                 ? new CommitProof(
                         member.name(), at.plusMillis(plan.terms().pollEvery().toMillis() * 3 / 2))
                 : before.proof;
-        boolean leaderLost = previous.up() && !member.up() && claimants.contains(member);
+        // A stalled leader keeps its claim, so only the new claim shows that election.
+        boolean leaderLost =
+                claimants.contains(member) && (member.up() ? previous.signals().isFalse(Signal.LEADS) : previous.up());
         boolean electing =
                 leaderLost || history.replaced() || claimants.stream().noneMatch(ObservedMember::up);
         lastElection = electing ? at : before.lastElection;

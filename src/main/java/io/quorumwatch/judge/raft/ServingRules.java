@@ -98,8 +98,10 @@ final class ServingRules implements RaftRules.Part {
                 && !member.signals().has(Signal.LEADS)
                 && !member.signals().has(Signal.IN_GROUP)) {
             findings.reportUnknown(MEMBER_NOT_SERVING, member.name(), UnknownReason.NO_SIGNAL, Map::of);
-        } else if (!serving.fails() && stability.droppedOutRecently(now)) {
+        } else if (serving.serves() && stability.droppedOutRecently(now)) {
             findings.reportUnsettled(MEMBER_NOT_SERVING, member.name(), since, evidence);
+        } else if (!serving.fails() && stability.droppedOutRecently(now)) {
+            findings.reportUnknown(MEMBER_NOT_SERVING, member.name(), UnknownReason.MEMBER_HIDDEN, evidence);
         } else if (serving.serves()) {
             findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);
         } else if (!serving.fails() || (serving.reason() == Serving.Reason.DOWN && !stability.interrupted())) {
