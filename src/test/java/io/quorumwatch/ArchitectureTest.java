@@ -47,8 +47,8 @@ class ArchitectureTest {
     }
 
     /** What hears and speaks on the bus, and does nothing else. */
-    private static final String SHELLS = ".*\\.(ConcernWatcher|UniverseWatcher|SelfWatcher|JudgedCluster"
-            + "|HealthAggregator|ClusterDesk|ReportRequests|IncidentTracker|TrackedClusters?|Journal)(\\$.*)?";
+    private static final String SHELLS = ".*\\.(ConcernWatcher|UniverseWatcher|SelfWatcher|WatchedCluster"
+            + "|HealthAggregator|VerdictAddresses|ReportRequests|IncidentTracker|TrackedClusters?|Journal)(\\$.*)?";
 
     @Test
     void theBusKnowsNothingSoThatSubscribersNeedNothingElse() {

@@ -7,7 +7,6 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.desk.health.AgentIdentity;
-import io.quorumwatch.desk.health.ClusterDesk;
 import io.quorumwatch.desk.health.ClusterSnapshot;
 import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.quorumwatch.desk.health.ExpectedCluster;
@@ -50,7 +49,6 @@ public final class Desks {
     private final ClusterSnapshots clusterSnapshots = new ClusterSnapshots();
     private final IncidentBoard board = new IncidentBoard();
     private final HealthAggregator health;
-    private final ClusterDesk clusters;
     private final IncidentTracker incidents;
     private final JournalNews journalNews;
     private final ReloadNews reloads;
@@ -75,9 +73,8 @@ public final class Desks {
         this.clock = clock;
         String id = config.agent().id();
         snapshot = new HealthSnapshot(clock.wall());
-        health = new HealthAggregator(new AgentIdentity(id, Version.TEXT, clock.wall()), snapshot, clock);
-        clusters = new ClusterDesk(clusterSnapshots, clock);
-        metrics = new MetricsBinder(new MetricsLedger(Version.TEXT, id, clock.wall()), List.of(), registry, clock);
+        health = new HealthAggregator(new AgentIdentity(id, Version.TEXT, clock.wall()), snapshot, clusterSnapshots, clock);
+        metrics = new MetricsBinder(new MetricsLedger(Version.TEXT, id, clock.wall(), clusterSnapshots), List.of(), registry, clock);
         OwnPart storage = new OwnPart("journal", Condition.JOURNAL_UNWRITABLE, health, self);
         journalNews = new JournalNews(metrics, storage);
         journal = new Journal(config.agent().journalDirectory(), id, journalNews, clock);
@@ -111,7 +108,7 @@ public final class Desks {
 
     /** In the order in which they start. */
     public List<Deployable> verticles() {
-        return List.of(metrics, log, clusters, health, journal, notifier, incidents, maintenance);
+        return List.of(metrics, log, health, journal, notifier, incidents, maintenance);
     }
 
     /** Tells these of incidents from now on. */
@@ -155,8 +152,7 @@ public final class Desks {
         }
         // Incidents come last, because health and metrics ignore those of clusters that they do not know yet.
         return Future.join(
-                        health.watch(ExpectedCluster.of(watched)),
-                        clusters.watch(watched),
+                        health.watch(watched),
                         maintenance.configure(config),
                         metrics.watch(plans.forMetrics(watched)),
                         log.watch(names(config)))

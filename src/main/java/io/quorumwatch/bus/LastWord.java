@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
  * The last word of a judge on one topic. What stands is repeated every few seconds for days: a verdict that says the same as the one
  * before it is not kept in its place, so that of ten thousand remembered verdicts none is replaced while nothing happens. Not for use by
  * several threads.
+ *
+ * @deprecated the agent no longer uses it; keep the latest {@link Verdict} of each {@link Topic} in a map
  */
+@Deprecated
 public final class LastWord implements OnTopic {
 
     private Verdict verdict;

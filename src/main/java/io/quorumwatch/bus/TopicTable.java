@@ -21,6 +21,14 @@ public final class TopicTable<T extends OnTopic> {
     /** The condition of each entry. With thousands of clusters, every entry that a search reads is a CPU cache miss. */
     private final List<String> conditions = new ArrayList<>();
 
+    /** Returns an independent table with the same entries. */
+    public TopicTable<T> copy() {
+        TopicTable<T> copy = new TopicTable<>();
+        copy.entries.addAll(entries);
+        copy.conditions.addAll(conditions);
+        return copy;
+    }
+
     /** The entry on the topic; null when there is none. */
     public @Nullable T get(String condition, @Nullable String subject) {
         int place = place(condition, subject);

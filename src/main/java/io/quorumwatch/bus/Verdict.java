@@ -47,6 +47,11 @@ public record Verdict(
                 watched, concern, condition, subject, state, previous, severity, time, since, reason, evidence);
     }
 
+    /** Returns this verdict as a heartbeat repeats it, with {@code previous} equal to {@code state}. */
+    public Verdict repeatedAt(Instant time) {
+        return new Verdict(watched, concern, condition, subject, state, state, severity, time, since, reason, evidence);
+    }
+
     /** Returns this verdict under its cluster's new name. */
     public Verdict renamed(String cluster) {
         return new Verdict(

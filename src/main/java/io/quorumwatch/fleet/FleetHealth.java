@@ -8,7 +8,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.desk.health.Aggregate;
-import io.quorumwatch.desk.health.HealthLedger;
+import io.quorumwatch.desk.health.HealthState;
 import io.quorumwatch.desk.health.HealthOverlay;
 import io.quorumwatch.desk.health.HealthSnapshot;
 import io.quorumwatch.time.AgentClock;
@@ -77,7 +77,7 @@ public final class FleetHealth implements HealthOverlay {
                     "incidents",
                     open.stream()
                             .sorted(Comparator.comparing(Incident::watched))
-                            .map(HealthLedger::summaryOf)
+                            .map(HealthState::summaryOf)
                             .toList());
         }
         HealthReport merged = fleet.clusters().isEmpty() ? own : Aggregate.of(components, now, details);

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.state.TableChange;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
@@ -126,12 +127,13 @@ public final class IncidentLifecycle {
         evidenceChanged = true;
     }
 
-    /** Stores a changed verdict or a heartbeat. */
+    public void accept(TableChange change) {
+        urgent |= file.accept(change);
+    }
+
+    /** Stores a verdict that does not come from the cluster's table, until a watcher replaces it. */
     public void accept(Verdict verdict) {
-        // A watcher that restored this condition's verdict reports it as ok, because no rule of its own evaluates it.
-        if (!Condition.CLUSTER_NOT_READY.isOf(verdict)) {
-            urgent |= file.hear(verdict);
-        }
+        urgent |= file.hear(verdict);
     }
 
     public void accept(Readiness next) {

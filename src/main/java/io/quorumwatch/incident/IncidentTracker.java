@@ -1,5 +1,7 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.HealthReport;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IncidentTracker extends VerticleBase {
 
-    static final Duration INTERVAL = Duration.ofSeconds(1);
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** One fault changes many verdicts at once, and they are evaluated together. */
     static final Duration BATCH_DELAY = Duration.ofMillis(20);
@@ -83,7 +85,7 @@ public final class IncidentTracker extends VerticleBase {
         batch = new Alarm(Timers.of(vertx), clock, this::evaluateBatch);
         loop = new PollLoop(Timers.of(vertx), clock, INTERVAL, this::tick);
         loop.start(Duration.ZERO);
-        return Future.succeededFuture();
+        return LocalChannel.TABLES.subscribe(vertx.eventBus(), this::accept).completion();
     }
 
     @Override
@@ -131,6 +133,13 @@ public final class IncidentTracker extends VerticleBase {
     /** Returns when it last ran with no cluster whose evaluation fails. */
     public Instant workedAt() {
         return workedAt;
+    }
+
+    private void accept(TableChange change) {
+        TrackedCluster cluster = clusters.all().get(change.update().watched());
+        if (cluster != null) {
+            cluster.accept(change);
+        }
     }
 
     private void tick() {

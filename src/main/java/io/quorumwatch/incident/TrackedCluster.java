@@ -1,5 +1,7 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.HealthReport;
@@ -11,8 +13,6 @@ import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.journal.ClusterMemory;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.ClusterStates;
-import io.quorumwatch.state.VerdictBatches;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -52,9 +52,8 @@ final class TrackedCluster {
         this.onUrgent = onUrgent;
         lifecycle = new IncidentLifecycle(plan);
         subscriptions = List.of(
-                ClusterStates.subscribe(bus, plan.watched(), this::accept),
-                bus.<LogEvent>localConsumer(Addresses.event(plan.watched()), event -> accept(event.body())),
-                VerdictBatches.subscribe(bus, plan.watched(), this::accept));
+                LocalChannel.states(plan.watched()).subscribe(bus, this::accept),
+                bus.<LogEvent>localConsumer(Addresses.event(plan.watched()), event -> accept(event.body())));
     }
 
     Future<?> subscribed() {
@@ -114,8 +113,8 @@ final class TrackedCluster {
         signalIfUrgent();
     }
 
-    private void accept(List<Verdict> batch) {
-        batch.forEach(lifecycle::accept);
+    void accept(TableChange change) {
+        lifecycle.accept(change);
         signalIfUrgent();
     }
 

@@ -19,16 +19,23 @@ import org.jspecify.annotations.Nullable;
 /** One look of a judge at everything: lays each finding on its timeline and says what changed. */
 final class Assessment implements SpecFindings {
 
+    /** Which verdicts an assessment reports. */
+    enum Output {
+        CHANGES,
+        CHANGES_AND_NEW_EVIDENCE,
+        ALL
+    }
+
     private final ClusterView view;
     private final Timelines timelines;
     private final AgentDoubt doubt;
     private final Instant now;
     private final Collection<Verdict> out;
-    private final boolean all;
+    private final Output output;
 
     /**
      * @param out given what is to be said
-     * @param all whether everything is, and not only what has changed
+     * @param output which verdicts it gets
      */
     Assessment(
             ClusterView view,
@@ -36,13 +43,13 @@ final class Assessment implements SpecFindings {
             AgentDoubt doubt,
             Instant now,
             Collection<Verdict> out,
-            boolean all) {
+            Output output) {
         this.view = view;
         this.timelines = timelines;
         this.doubt = doubt;
         this.now = now;
         this.out = out;
-        this.all = all;
+        this.output = output;
     }
 
     @Override
@@ -134,8 +141,12 @@ final class Assessment implements SpecFindings {
         }
         ConditionTimeline timeline = timelines.named(condition, subject, timing, now);
         VerdictState previous = timeline.state();
-        if (finding.test(timeline) || all) {
-            out.add(timeline.say(view.plan().watched(), subject, previous, now, evidence.get()));
+        boolean wanted = finding.test(timeline) || output == Output.ALL;
+        if (wanted || output == Output.CHANGES_AND_NEW_EVIDENCE) {
+            Map<String, Object> facts = evidence.get();
+            if (wanted || !timeline.hasReported(facts)) {
+                out.add(timeline.say(view.plan().watched(), subject, previous, now, facts));
+            }
         }
     }
 }

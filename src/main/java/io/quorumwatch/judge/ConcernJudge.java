@@ -1,5 +1,7 @@
 package io.quorumwatch.judge;
 
+import io.quorumwatch.catalogue.Timing;
+import java.util.Objects;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.LogEvent;
@@ -10,6 +12,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.judge.Assessment.Output;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
@@ -41,6 +44,9 @@ public final class ConcernJudge {
     private long figuresSaid;
 
     private boolean committeeChanged;
+
+    /** Log events and doubts can change a finding some scrapes later, so every scrape is evaluated in full until then. */
+    private Instant unsettledUntil = Instant.MIN;
 
     public ConcernJudge(WatchPlan plan, Rules rules) {
         this.plan = plan;
@@ -102,12 +108,14 @@ public final class ConcernJudge {
     public void hear(LogEvent event) {
         if (view.member(event.member()) != null) {
             rules.hear(view, event);
+            unsettledUntil = event.readAt().plus(Timing.SOON);
         }
     }
 
     /** From now on the agent doubts its own eyes, for as long as the doubt says. */
     public void doubt(AgentDoubt newDoubt) {
         doubt = newDoubt;
+        unsettledUntil = newDoubt.until().plus(Timing.SOON);
     }
 
     /**
@@ -142,7 +150,7 @@ public final class ConcernJudge {
                 changed, changed.members().stream().map(MemberConfig::name).collect(Collectors.toUnmodifiableSet()));
         List<Verdict> changes = new ArrayList<>();
         timelines.beginAssessment();
-        rules.assess(now, view, new Assessment(view, timelines, doubt, now, changes, false));
+        rules.assess(now, view, new Assessment(view, timelines, doubt, now, changes, Output.CHANGES));
         sayLastWords((condition, subject, timeline) -> !timelines.isNamed(timeline), now, changes);
         timelines.forgetUnnamed();
         return changes;
@@ -189,7 +197,7 @@ public final class ConcernJudge {
     /** Judges at this time and returns what has changed. */
     public List<Verdict> judge(Instant now) {
         List<Verdict> changes = new ArrayList<>(0);
-        assess(now, changes, false);
+        assess(now, changes, Output.CHANGES);
         return changes;
     }
 
@@ -197,8 +205,39 @@ public final class ConcernJudge {
     public List<Verdict> heartbeat(Instant now) {
         figuresSaid = rules.figuresMoved();
         List<Verdict> standing = new ArrayList<>();
-        assess(now, standing, true);
+        assess(now, standing, Output.ALL);
         return standing;
+    }
+
+    /** Like {@link #judge} after {@link #read}, but in a steady cluster it evaluates only what the scrape can have changed. */
+    List<Verdict> judgeScrape(Instant now) {
+        if (!timelines.areIdle() || committeeChanged || now.isBefore(unsettledUntil) || !view.state().isSteady(now)) {
+            return judge(now);
+        }
+        List<Verdict> changes = new ArrayList<>(0);
+        MemberView scraped = Objects.requireNonNull(view.member(view.state().reading().member()));
+        rules.assessScrape(now, view, scraped, new Assessment(view, timelines, doubt, now, changes, Output.CHANGES));
+        if (!changes.isEmpty()) {
+            assess(now, changes, Output.CHANGES);
+        }
+        return changes;
+    }
+
+    /** Like {@link #heartbeat}, without the verdicts that are the same as before, evidence included. */
+    List<Verdict> refresh(Instant now) {
+        figuresSaid = rules.figuresMoved();
+        List<Verdict> changes = new ArrayList<>(0);
+        assess(now, changes, Output.CHANGES_AND_NEW_EVIDENCE);
+        return changes;
+    }
+
+    /** Returns whether a condition has gained or lost a subject since the last call. */
+    boolean takeTopicsChanged() {
+        return timelines.takeTopicsChanged();
+    }
+
+    WatchPlan plan() {
+        return plan;
     }
 
     /** Whether figures that are shown by themselves have moved since the last heartbeat. */
@@ -217,9 +256,9 @@ public final class ConcernJudge {
         return Instants.earlier(next, timelines.next(now, doubt));
     }
 
-    private void assess(Instant now, Collection<Verdict> out, boolean all) {
+    private void assess(Instant now, Collection<Verdict> out, Output output) {
         timelines.beginAssessment();
-        rules.assess(now, view, new Assessment(view, timelines, doubt, now, out, all));
+        rules.assess(now, view, new Assessment(view, timelines, doubt, now, out, output));
         if (committeeChanged) {
             committeeChanged = false;
             sayLastWords((condition, subject, timeline) -> !timelines.isNamed(timeline), now, out);

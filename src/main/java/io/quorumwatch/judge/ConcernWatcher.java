@@ -1,5 +1,14 @@
 package io.quorumwatch.judge;
 
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.VerdictUpdate;
+import io.vertx.core.eventbus.EventBus;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.LogEvent;
@@ -8,8 +17,6 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.ClusterStates;
-import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Instants;
 import io.quorumwatch.time.OnContext;
@@ -32,10 +39,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shell around the rules of one concern: one verticle for all clusters. Readings come in over the bus, verdicts go out; one
- * alarm rings exactly when the next hold or deadline runs out; a heartbeat every 5 s says that the judge lives, of each cluster at
- * another time, so that what stands of a thousand members is never said in one go. Where a look or a line brings new figures that are
- * shown by themselves, the heartbeat comes at once, and the next one so much later.
+ * The verticle around the rules of one concern, for all clusters. It passes states and log events from the event bus to each cluster's
+ * {@link ConcernEvaluator}, and wakes it at its next deadline. Heartbeats come every 5 s, at a different time for each cluster.
+ *
+ * <p>In an agent it reports to the health aggregator. On its own it publishes on {@link Addresses#verdict}.
  */
 public abstract class ConcernWatcher extends VerticleBase {
 
@@ -48,13 +55,14 @@ public abstract class ConcernWatcher extends VerticleBase {
     private final AgentClock clock;
     private final PauseDetector ownPause = new PauseDetector(HEARTBEAT_STEP);
     private final Function<WatchPlan, Rules> rules;
-    private final Map<String, JudgedCluster> clusters = new HashMap<>();
+    private final Map<String, WatchedCluster> clusters = new HashMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue();
     private final List<WatchPlan> initialPlans;
     /** Every watched cluster, including those that have no condition of this concern. */
     private Map<String, WatchPlan> plans = Map.of();
 
     private boolean sharedState;
+    private Consumer<VerdictUpdate> updates = update -> {};
 
     /** What stood in clusters that will be judged anew, by an agent before this one or by other rules, and when that was. */
     private Map<String, List<Verdict>> stood = Map.of();
@@ -93,7 +101,7 @@ public abstract class ConcernWatcher extends VerticleBase {
 
     @Override
     public final Future<?> start() {
-        VerdictBatches.register(vertx.eventBus());
+        updates = LocalChannel.UPDATES.publisher(vertx.eventBus());
         Timers timers = Timers.of(vertx);
         deadlines.start(timers, clock, this::ring);
         heartbeat = new PollLoop(timers, clock, HEARTBEAT_STEP, tick -> beat());
@@ -148,10 +156,11 @@ public abstract class ConcernWatcher extends VerticleBase {
             if (before.remove(plan.watched()) == plan) {
                 continue;
             }
-            JudgedCluster present = clusters.get(plan.watched());
-            if (present != null && present.plan().canGoOnBy(plan)) {
+            WatchedCluster present = clusters.get(plan.watched());
+            if (present != null && present.judge().plan().canGoOnBy(plan)) {
                 Instant now = now();
-                say(present, present.change(plan, now), now);
+                present.evaluator().report(present.judge().change(plan, now), now);
+                deadlines.update(present, now);
             } else {
                 leaving.add(remove(plan.watched(), stood.containsKey(plan.watched()) ? plan : null));
                 add(plan);
@@ -175,59 +184,62 @@ public abstract class ConcernWatcher extends VerticleBase {
     }
 
     private Future<Void> remove(String cluster, @Nullable WatchPlan successor) {
-        JudgedCluster watched = clusters.remove(cluster);
+        WatchedCluster watched = clusters.remove(cluster);
         if (watched == null) {
             return Future.succeededFuture();
         }
         deadlines.remove(watched);
-        watched.judge()
-                .leave(successor, clock.wall())
-                .forEach(verdict -> vertx.eventBus().publish(watched.verdicts(), verdict));
+        Instant now = clock.wall();
+        watched.evaluator().report(watched.judge().leave(successor, now), now);
         return watched.unregister();
     }
 
-    private JudgedCluster listen(WatchPlan plan, ConcernJudge judge) {
-        MessageConsumer<?> readings = sharedState
-                ? ClusterStates.subscribe(
-                        vertx.eventBus(), plan.watched(), state -> read(plan.watched(), state.reading(), state))
-                : vertx.eventBus()
-                        .<MemberReading>localConsumer(
-                                Addresses.reading(plan.watched()),
-                                message -> read(plan.watched(), message.body(), null));
-        MessageConsumer<LogEvent> events = judge.hearsEvents()
-                ? vertx.eventBus()
-                        .localConsumer(Addresses.event(plan.watched()), message -> hear(plan.watched(), message.body()))
-                : null;
-        return new JudgedCluster(plan, judge, clock.nanos(), readings, events);
+    private WatchedCluster listen(WatchPlan plan, ConcernJudge judge) {
+        EventBus bus = vertx.eventBus();
+        String name = plan.watched();
+        WatchedCluster watched = new WatchedCluster(new ConcernEvaluator(judge, clock.nanos(), sharedState ? updates : standalone(name)));
+        watched.keep(sharedState
+                ? LocalChannel.states(name).subscribe(bus, state -> read(name, state.reading(), state))
+                : bus.<MemberReading>localConsumer(Addresses.reading(name), message -> read(name, message.body(), null)));
+        if (judge.hearsEvents()) {
+            watched.keep(bus.<LogEvent>localConsumer(Addresses.event(name), message -> hear(name, message.body())));
+        }
+        return watched;
+    }
+
+    /** Without a health aggregator, the watcher keeps the table from which verdicts are repeated. */
+    private Consumer<VerdictUpdate> standalone(String cluster) {
+        AtomicReference<VerdictTable> table = new AtomicReference<>(VerdictTable.EMPTY);
+        return update -> {
+            TableChange change = TableChange.applying(update, Objects.requireNonNull(table.get()));
+            table.set(change.after());
+            change.published().forEachRemaining(verdict -> vertx.eventBus().publish(Addresses.verdict(cluster), verdict));
+        };
     }
 
     private void read(String cluster, MemberReading reading, @Nullable ClusterState shared) {
-        JudgedCluster watched = clusters.get(cluster);
-        if (watched == null) {
-            return;
-        }
+        WatchedCluster watched = clusters.get(cluster);
         Instant wall = now();
-        if (!isComparable(reading.answeredAt(), wall)) {
+        if (watched == null || !isComparable(reading.answeredAt(), wall)) {
             return;
         }
-        // An answer is a little older than the clock when it has waited for this loop, but never younger.
+        // A reading is a little older than the clock when it has waited for this loop, but never younger.
         Instant now = Instants.later(wall, reading.answeredAt());
         if (shared == null) {
-            watched.judge().read(reading);
+            watched.evaluator().accept(reading, now, clock.nanos());
         } else {
-            watched.judge().read(shared);
+            watched.evaluator().accept(shared, now, clock.nanos());
         }
-        say(watched, watched.judge(now, clock.nanos()), now);
+        deadlines.update(watched, now);
     }
 
     private void hear(String cluster, LogEvent event) {
-        JudgedCluster watched = clusters.get(cluster);
-        if (watched == null) {
-            return;
+        WatchedCluster watched = clusters.get(cluster);
+        if (watched != null) {
+            Instant now = now();
+            watched.evaluator().accept(event, now, clock.nanos());
+            deadlines.update(watched, now);
         }
-        Instant now = now();
-        watched.judge().hear(event);
-        say(watched, watched.judge(now, clock.nanos()), now);
     }
 
     /** Whether it came after the wall clock was moved last. */
@@ -247,10 +259,10 @@ public abstract class ConcernWatcher extends VerticleBase {
         }
         boolean startsOver = doubt.clockJumped() && doubt.lostMillis() >= PauseDetector.JUMP.toMillis();
         comparableFrom = startsOver ? wall : comparableFrom;
-        for (JudgedCluster watched : clusters.values()) {
+        for (WatchedCluster watched : clusters.values()) {
             watched.judge().doubt(doubt);
             if (startsOver) {
-                watched.judge().startOver(rules.apply(watched.plan()), wall);
+                watched.judge().startOver(rules.apply(watched.judge().plan()), wall);
             }
         }
         return wall;
@@ -259,43 +271,43 @@ public abstract class ConcernWatcher extends VerticleBase {
     /** Asks those whose time has come, then waits for the next. */
     private void ring() {
         Instant now = now();
-        deadlines.drain(now, BATCH_SIZE, watched -> say(watched, watched.judge().judge(now), now));
+        deadlines.drain(now, BATCH_SIZE, watched -> run(watched, ConcernEvaluator::evaluate, now));
     }
 
     private Future<Void> beat() {
         long nanos = clock.nanos();
         return evaluateInBatches(
                 clusters.values().stream()
-                        .filter(watched -> watched.takeBeat(nanos))
+                        .filter(watched -> watched.evaluator().takeHeartbeat(nanos))
                         .toList()
                         .iterator(),
-                ConcernJudge::heartbeat);
+                ConcernEvaluator::heartbeat);
     }
 
     private void doubt(AgentDoubt doubt) {
         var unusedTime = now();
         clusters.values().forEach(watched -> watched.judge().doubt(doubt));
-        var unused = evaluateInBatches(List.copyOf(clusters.values()).iterator(), ConcernJudge::judge);
+        var unused = evaluateInBatches(List.copyOf(clusters.values()).iterator(), ConcernEvaluator::evaluate);
     }
 
     /** Each batch waits until the previous one was delivered, so that an overloaded agent does not queue verdicts without bound. */
     private Future<Void> evaluateInBatches(
-            Iterator<JudgedCluster> due, BiFunction<ConcernJudge, Instant, List<Verdict>> evaluation) {
+            Iterator<WatchedCluster> due, BiConsumer<ConcernEvaluator, Instant> evaluation) {
         Instant now = now();
         if (!due.hasNext()) {
             return Future.succeededFuture();
         }
         for (int i = 0; i < BATCH_SIZE && due.hasNext(); i++) {
-            JudgedCluster watched = due.next();
-            if (watched.equals(clusters.get(watched.plan().watched()))) {
-                say(watched, evaluation.apply(watched.judge(), now), now);
+            WatchedCluster watched = due.next();
+            if (watched.equals(clusters.get(watched.name()))) {
+                run(watched, evaluation, now);
             }
         }
         return VertxInternals.eventLoopsDrained(vertx).compose(delivered -> evaluateInBatches(due, evaluation));
     }
 
-    private void say(JudgedCluster watched, List<Verdict> verdicts, Instant now) {
-        VerdictBatches.publish(vertx.eventBus(), verdicts);
+    private void run(WatchedCluster watched, BiConsumer<ConcernEvaluator, Instant> evaluation, Instant now) {
+        evaluation.accept(watched.evaluator(), now);
         deadlines.update(watched, now);
     }
 }

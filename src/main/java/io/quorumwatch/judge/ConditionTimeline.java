@@ -339,6 +339,19 @@ final class ConditionTimeline {
         return verdict;
     }
 
+    /** Whether its latest verdict had this evidence. */
+    boolean hasReported(Map<String, Object> evidence) {
+        return withRecovery(evidence).equals(said);
+    }
+
+    /** Whether nothing is true, recovering or in doubt: it is ok, or merely lacks an input. */
+    boolean isIdle() {
+        return !unresolved
+                && (state == VerdictState.OK
+                        || reason.equals(UnknownReason.NO_SIGNAL.word())
+                        || reason.equals(UnknownReason.NEEDS_TIME.word()));
+    }
+
     /** Its verdict with the evidence that was said last. */
     Verdict saidAgain(String watched, @Nullable String subject, Instant now) {
         return say(watched, subject, state, now, said);

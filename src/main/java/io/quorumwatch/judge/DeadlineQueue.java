@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Orders a watcher's clusters by their next deadline, with one timer for the earliest. */
 final class DeadlineQueue {
 
-    private final TreeSet<JudgedCluster> queue =
-            new TreeSet<>(Comparator.comparing(JudgedCluster::queuedFor).thenComparing(JudgedCluster::verdicts));
+    private final TreeSet<WatchedCluster> queue =
+            new TreeSet<>(Comparator.comparing(WatchedCluster::queuedFor).thenComparing(WatchedCluster::name));
     private @Nullable Alarm alarm;
     private Instant armedFor = Instant.MAX;
 
@@ -31,7 +31,7 @@ final class DeadlineQueue {
     }
 
     /** Only moves a deadline earlier. One that became later is requeued when its old time arrives. */
-    void update(JudgedCluster cluster, Instant now) {
+    void update(WatchedCluster cluster, Instant now) {
         Instant next = cluster.lookAhead(now);
         if (next.isBefore(cluster.queuedFor())) {
             requeue(cluster);
@@ -39,18 +39,18 @@ final class DeadlineQueue {
         }
     }
 
-    void remove(JudgedCluster cluster) {
+    void remove(WatchedCluster cluster) {
         queue.remove(cluster);
     }
 
     /** Evaluates at most {@code limit} due clusters and sets the timer for the rest. */
-    void drain(Instant now, int limit, Consumer<JudgedCluster> evaluate) {
+    void drain(Instant now, int limit, Consumer<WatchedCluster> evaluate) {
         armedFor = Instant.MAX;
-        List<JudgedCluster> due = queue.stream()
+        List<WatchedCluster> due = queue.stream()
                 .takeWhile(cluster -> !cluster.queuedFor().isAfter(now))
                 .limit(limit)
                 .toList();
-        for (JudgedCluster cluster : due) {
+        for (WatchedCluster cluster : due) {
             if (!cluster.next().isAfter(now)) {
                 evaluate.accept(cluster);
             }
@@ -61,7 +61,7 @@ final class DeadlineQueue {
         }
     }
 
-    private void requeue(JudgedCluster cluster) {
+    private void requeue(WatchedCluster cluster) {
         queue.remove(cluster);
         cluster.queueFor(cluster.next());
         queue.add(cluster);

@@ -124,6 +124,13 @@ public final class ProfileRules implements Rules {
     }
 
     @Override
+    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+        Findings remaining = new UnlessReplaced(view.plan().catalogue(), findings);
+        javaRules.forEach(rules -> rules.assessScrape(now, view, scraped, remaining));
+        thresholdRules.assessScrape(now, view, scraped, findings);
+    }
+
+    @Override
     public long figuresMoved() {
         long sum = 0;
         for (Rules rules : javaRules) {

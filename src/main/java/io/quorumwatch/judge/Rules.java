@@ -68,6 +68,15 @@ public interface Rules {
     void assess(Instant now, ClusterView view, Findings findings);
 
     /**
+     * Like {@link #assess}, after a scrape that brought only new counters and gauges while the cluster is {@linkplain
+     * io.quorumwatch.state.ClusterState#isSteady steady} and no condition of the concern is true. It may leave out every finding that this
+     * scrape cannot have changed. A full assessment still follows at each deadline and heartbeat.
+     */
+    default void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+        assess(now, view, findings);
+    }
+
+    /**
      * Another number whenever figures have moved that are shown by themselves, such as how many rounds there were. What stands is then
      * said at once, for whoever shows them cannot wait for the next heartbeat. Always the same where nobody shows any.
      */

@@ -1,5 +1,6 @@
 package io.quorumwatch.judge;
 
+import java.util.Collection;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.LogEvent;
@@ -143,12 +144,21 @@ final class ThresholdRules implements Rules {
 
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
+        assess(now, view, view.members(), findings);
+    }
+
+    @Override
+    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+        assess(now, view, List.of(scraped), findings);
+    }
+
+    private void assess(Instant now, ClusterView view, Collection<MemberView> members, Findings findings) {
         for (Enabled each : rules) {
             if (each.rule().leaderOnly()) {
                 evaluateLeader(each, now, view, findings);
                 continue;
             }
-            for (MemberView member : view.members()) {
+            for (MemberView member : members) {
                 if (each.rule().appliesTo(member.role()) && (member.hasPage() || !each.readsMetrics())) {
                     evaluate(each, member, now, findings);
                 }

@@ -37,6 +37,8 @@ final class Timelines {
 
     private final Map<ConditionSpec, Map<String, ConditionTimeline>> bySubject = new TreeMap<>(ConditionSpec.ORDER);
     private int assessment;
+    private boolean topicsChanged = true;
+    private boolean idle;
 
     /** What stood when the agent before this one stopped; each is taken up when its subject is named first. */
     private Resumption resumption = Resumption.NONE;
@@ -48,7 +50,9 @@ final class Timelines {
 
     /** What stood then of subjects that have left since; told once. */
     Collection<Verdict> leftMeanwhile(Instant now) {
-        return resumption.left(now);
+        Collection<Verdict> left = resumption.left(now);
+        topicsChanged |= !left.isEmpty();
+        return left;
     }
 
     /** An assessment begins, which will name the subjects that there are. */
@@ -65,6 +69,7 @@ final class Timelines {
             timeline = new ConditionTimeline(condition, timing, now);
             resumption.takeUp(condition, subject, timeline, now);
             subjects.put(name, timeline);
+            topicsChanged = true;
         }
         timeline.nameIn(assessment, timing);
         return timeline;
@@ -82,18 +87,38 @@ final class Timelines {
 
     /** Forgets whom the present assessment has not named. */
     void forgetUnnamed() {
+        idle = true;
         for (Map<String, ConditionTimeline> subjects : bySubject.values()) {
             for (Iterator<ConditionTimeline> each = subjects.values().iterator(); each.hasNext(); ) {
-                if (!isNamed(each.next())) {
+                ConditionTimeline timeline = each.next();
+                if (isNamed(timeline)) {
+                    idle &= timeline.isIdle();
+                } else {
                     each.remove();
+                    topicsChanged = true;
                 }
             }
         }
     }
 
+    /** Whether every timeline was idle after the last full assessment. */
+    boolean areIdle() {
+        return idle;
+    }
+
+    /** Returns whether a timeline has come or gone since the last call. */
+    boolean takeTopicsChanged() {
+        boolean changed = topicsChanged;
+        topicsChanged = false;
+        return changed;
+    }
+
     /** The next time at which one of them changes of itself; {@link Instant#MAX} for never. */
     Instant next(Instant now, AgentDoubt doubt) {
         Instant next = Instant.MAX;
+        if (idle) {
+            return next;
+        }
         for (Map<String, ConditionTimeline> subjects : bySubject.values()) {
             for (ConditionTimeline timeline : subjects.values()) {
                 next = Instants.earlier(next, timeline.next(now, doubt));

@@ -1,5 +1,6 @@
 package io.quorumwatch.replay;
 
+import java.util.Optional;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.LogEvent;
@@ -87,7 +88,6 @@ public final class Replay {
     /** This work is declared on the clusters. */
     public void declare(List<Maintenance> maintenance) {
         declared = List.copyOf(maintenance);
-        clusters.forEach(cluster -> cluster.declare(declared));
     }
 
     /** At this time another agent takes over, which knows of the one before it what survives a restart. */
@@ -95,14 +95,16 @@ public final class Replay {
         restartAt = at;
     }
 
-    private void restart() {
-        for (int i = 0; i < clusters.size(); i++) {
-            ClusterMemory memory = clusters.get(i).memory(restartAt);
+    private ReplayedAgent start(@Nullable ReplayedAgent previous, Consumer<? super BusMessage> changes, Instant now) {
+        ReplayedAgent agent = new ReplayedAgent(
+                clusters.stream().map(ReplayedCluster::plan).toList(), declared, new ReplayedAgent.Listeners(changes, health, advice), now);
+        for (int i = 0; previous != null && i < clusters.size(); i++) {
+            ClusterMemory memory = previous.memory(clusters.get(i).name(), restartAt);
             clusters.set(i, fresh.get(i).get());
-            clusters.get(i).declare(declared);
-            clusters.get(i).resume(memory, restartAt);
+            clusters.get(i).resume(memory);
+            agent.resume(memory, restartAt);
         }
-        restartAt = Instant.MAX;
+        return agent;
     }
 
     /** Also says, a sentence each, what of a recording was not judged although somebody may have meant it to be. */
@@ -180,12 +182,9 @@ public final class Replay {
                 }
                 agent.advanceTo(now);
             }
-            if (!now.isBefore(restartAt)) {
-                restart();
-                agent = null;
-            }
-            if (agent == null) {
-                agent = new ReplayedAgent(clusters, new ReplayedAgent.Listeners(changes, health, advice), now);
+            if (agent == null || !now.isBefore(restartAt)) {
+                agent = start(agent, changes, now);
+                restartAt = now.isBefore(restartAt) ? restartAt : Instant.MAX;
                 follow(reels, now, agent);
             }
             RecordedLine line = reel.nextLine();
@@ -230,7 +229,7 @@ public final class Replay {
         for (Reel reel : reels) {
             for (ReplayedCluster cluster : clustersOf(reel)) {
                 for (String member : reel.logged()) {
-                    agent.publish(cluster, cluster.follow(member, now));
+                    Optional.ofNullable(cluster.follow(member, now)).ifPresent(agent::accept);
                 }
             }
         }
@@ -240,7 +239,7 @@ public final class Replay {
         for (ReplayedCluster cluster : clustersOf(reel)) {
             LogEvent event = cluster.read(line);
             if (event != null) {
-                agent.publish(cluster, cluster.judge(event));
+                agent.accept(event);
             }
         }
     }
@@ -253,8 +252,8 @@ public final class Replay {
             if (reading != null) {
                 isKnown = true;
                 readings.accept(reading);
-                agent.publish(cluster, cluster.judge(reading));
-                states.accept(cluster.state());
+                agent.accept(reading);
+                states.accept(agent.state(cluster.name()));
             }
         }
         return isKnown;

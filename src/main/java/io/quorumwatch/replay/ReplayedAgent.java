@@ -1,26 +1,46 @@
 package io.quorumwatch.replay;
 
+import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.desk.health.ExpectedCluster;
+import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.desk.health.AgentIdentity;
+import io.quorumwatch.desk.health.Aggregation;
+import io.quorumwatch.desk.health.ClusterSnapshots;
+import io.quorumwatch.desk.health.HealthState;
+import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.incident.IncidentLifecycle;
+import io.quorumwatch.incident.IncidentTracker;
+import io.quorumwatch.incident.Readiness;
+import io.quorumwatch.judge.ConcernEvaluator;
 import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.judge.panel.Concerns;
 import io.quorumwatch.judge.universe.UniversePanel;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The evaluation side of an agent in virtual time: routes between clusters what the event bus routes in a live agent. */
+/**
+ * An agent's evaluation in virtual time. It has the same evaluators, aggregation and incident lifecycles as the verticles, and calls each in
+ * turn where they use the event bus and timers.
+ */
 final class ReplayedAgent {
 
     /** Heartbeats are checked this often while nothing else happens. */
@@ -35,31 +55,79 @@ final class ReplayedAgent {
             @Nullable Consumer<? super HealthChange> health,
             @Nullable Consumer<? super AdviceChange> advice) {}
 
-    private final Map<String, ReplayedCluster> clusters = new LinkedHashMap<>();
-    private final Map<String, ReplayedHealth> health = new HashMap<>();
+    private final Map<String, Cluster> clusters = new LinkedHashMap<>();
+    private final Aggregation aggregation;
     private final UniversePanel universes;
     private final Listeners listeners;
+    private final Set<Cluster> changed = new LinkedHashSet<>();
     private Instant now;
     private Instant nextUniverseHeartbeat;
 
-    ReplayedAgent(List<ReplayedCluster> replayed, Listeners listeners, Instant start) {
+    private final class Cluster {
+        final List<ConcernEvaluator> evaluators;
+        final IncidentLifecycle incidents;
+        final ChangeReporter reporter = new ChangeReporter(listeners);
+        ClusterState state;
+        Instant nextReview = Instant.MIN;
+
+        Cluster(WatchPlan plan) {
+            state = ClusterState.initial(plan);
+            incidents = new IncidentLifecycle(plan);
+            evaluators = Concerns.of(plan).stream()
+                    .map(rules -> new ConcernEvaluator(new ConcernJudge(plan, rules), nanos(), ReplayedAgent.this::aggregate))
+                    .toList();
+        }
+    }
+
+    ReplayedAgent(List<WatchPlan> plans, List<Maintenance> windows, Listeners listeners, Instant start) {
         this.listeners = listeners;
         now = start;
         nextUniverseHeartbeat = start;
-        replayed.forEach(cluster -> clusters.put(cluster.name(), cluster));
-        List<WatchPlan> plans =
-                replayed.stream().map(cluster -> cluster.state().plan()).toList();
+        aggregation = new Aggregation(new ClusterSnapshots(), new HealthState(new AgentIdentity("replay", "", start), start));
+        aggregation.watch(plans, start);
         universes = new UniversePanel(plans);
-        List<ExpectedCluster> expected = ExpectedCluster.of(plans);
-        for (int i = 0; i < plans.size(); i++) {
-            health.put(plans.get(i).watched(), new ReplayedHealth(plans.get(i), expected.get(i), start));
-        }
+        plans.forEach(plan -> clusters.put(plan.watched(), new Cluster(plan)));
+        clusters.values().forEach(cluster -> cluster.incidents.useWindows(windows));
+    }
+
+    /** Continues from the state of an earlier agent. */
+    void resume(ClusterMemory memory, Instant at) {
+        Cluster cluster = cluster(memory.watched());
+        cluster.evaluators.forEach(evaluator -> evaluator.judge().resume(memory.standing(), memory.at(), at));
+        cluster.incidents.restore(memory, at);
+    }
+
+    /** What survives a restart. */
+    ClusterMemory memory(String cluster, Instant at) {
+        return cluster(cluster).incidents.snapshot(at);
+    }
+
+    ClusterState state(String cluster) {
+        return cluster(cluster).state;
+    }
+
+    void accept(MemberReading reading) {
+        Cluster cluster = cluster(reading.watched());
+        now = Instants.later(now, reading.answeredAt());
+        cluster.state = cluster.state.with(reading);
+        aggregation.clusters().accept(cluster.state, now);
+        boolean unused = cluster.incidents.accept(cluster.state);
+        evaluate(cluster, evaluator -> evaluator.accept(cluster.state, now, nanos()));
+    }
+
+    void accept(LogEvent event) {
+        Cluster cluster = cluster(event.watched());
+        cluster.incidents.accept(event);
+        evaluate(cluster, evaluator -> evaluator.accept(event, now, nanos()));
     }
 
     /** Reports a period in which the recorder was paused. */
     void pause(AgentDoubt pause) {
-        clusters.values().forEach(cluster -> cluster.doubt(pause));
-        health.values().forEach(cluster -> cluster.accept(pause));
+        for (Cluster cluster : clusters.values()) {
+            cluster.evaluators.forEach(evaluator -> evaluator.judge().doubt(pause));
+            cluster.incidents.skip(Duration.ofMillis(pause.lostMillis()));
+        }
+        aggregation.health().accept(pause);
     }
 
     /** Evaluates at every deadline before the given time. */
@@ -67,63 +135,77 @@ final class ReplayedAgent {
         Instant idleUntil = now.plus(MAX_IDLE);
         for (Instant next = nextDeadline(idleUntil); next.isBefore(time); next = nextDeadline(idleUntil)) {
             now = next;
-            clusters.values().forEach(cluster -> publish(cluster, cluster.judge(now)));
-            publishUniverse(universes.tick(now));
+            clusters.values().forEach(cluster -> evaluate(cluster, evaluator -> evaluator.evaluate(now)));
+            aggregate(Kind.CHANGES, universes.tick(now));
+            report();
         }
         now = time;
     }
 
     private Instant nextDeadline(Instant idleUntil) {
-        Instant next = Instants.earlier(
-                universes.nextChange(now), now.isBefore(idleUntil) ? now.plus(IDLE_TICK) : Instant.MAX);
-        for (ReplayedCluster cluster : clusters.values()) {
-            next = Instants.earlier(next, cluster.nextChange(now));
+        Instant next = Instants.earlier(universes.nextChange(now), now.isBefore(idleUntil) ? now.plus(IDLE_TICK) : Instant.MAX);
+        for (Cluster cluster : clusters.values()) {
+            for (ConcernEvaluator evaluator : cluster.evaluators) {
+                next = Instants.earlier(next, evaluator.judge().nextChange(now));
+            }
         }
         return next;
     }
 
-    /** Delivers the results of one evaluation, and the heartbeats that came with it. */
-    void publish(ReplayedCluster cluster, List<Verdict> changes) {
-        for (Verdict verdict : changes) {
-            listeners.messages().accept(verdict);
-            route(verdict);
+    private void evaluate(Cluster cluster, Consumer<ConcernEvaluator> step) {
+        changed.add(cluster);
+        cluster.evaluators.forEach(step);
+        for (ConcernEvaluator evaluator : cluster.evaluators) {
+            if (evaluator.takeHeartbeat(nanos())) {
+                evaluator.heartbeat(now);
+            }
         }
-        cluster.standing().forEach(this::route);
         if (!now.isBefore(nextUniverseHeartbeat)) {
             nextUniverseHeartbeat = now.plus(ConcernJudge.HEARTBEAT);
-            publishUniverse(universes.tick(now));
-            universes
-                    .heartbeat(now)
-                    .forEach(verdict -> healthOf(verdict.watched()).accept(verdict));
+            aggregate(Kind.COMPLETE, universes.heartbeat(now));
         }
-        evaluate(cluster);
-        if (listeners.advice() != null) {
-            healthOf(cluster.name()).reportAdvice(cluster.state(), now, listeners.advice());
+        report();
+    }
+
+    private void aggregate(Kind kind, List<Verdict> verdicts) {
+        VerdictUpdate.perCluster(kind, verdicts).forEach(this::aggregate);
+    }
+
+    private void aggregate(VerdictUpdate update) {
+        TableChange change = Objects.requireNonNull(aggregation.accept(update, now));
+        Cluster cluster = cluster(update.watched());
+        List<Verdict> transitions = change.transitions();
+        transitions.forEach(listeners.messages());
+        if (!transitions.isEmpty()) {
+            changed.add(cluster);
         }
+        cluster.incidents.accept(change);
+        aggregate(Kind.CHANGES, universes.accept(change));
     }
 
-    /** Reports the cluster's health and then its incident, which depends on it. */
-    private void evaluate(ReplayedCluster cluster) {
-        HealthReport report = healthOf(cluster.name()).report(now, listeners.health());
-        Optional.ofNullable(cluster.evaluateIncident(report, now)).ifPresent(listeners.messages());
-    }
-
-    private void route(Verdict verdict) {
-        healthOf(verdict.watched()).accept(verdict);
-        publishUniverse(universes.hear(verdict));
-    }
-
-    private void publishUniverse(List<Verdict> verdicts) {
-        for (Verdict verdict : verdicts) {
-            listeners.messages().accept(verdict);
-            healthOf(verdict.watched()).accept(verdict);
-            ReplayedCluster cluster = Objects.requireNonNull(clusters.get(verdict.watched()));
-            cluster.hear(verdict);
-            evaluate(cluster);
+    /** Reports each changed cluster's health and then its incident, which depends on it. Incidents run on the tracker's schedule. */
+    private void report() {
+        for (Cluster cluster : changed) {
+            String name = cluster.state.plan().watched();
+            HealthReport health = aggregation.health().report(now);
+            cluster.reporter.health(health, name);
+            cluster.incidents.accept(Readiness.of(health, name));
+            boolean ticks = !now.isBefore(cluster.nextReview);
+            cluster.nextReview = ticks ? now.plus(IncidentTracker.INTERVAL) : cluster.nextReview;
+            if (cluster.incidents.isUrgent() || (ticks && cluster.incidents.isDue(now))) {
+                Optional.ofNullable(cluster.incidents.evaluate(now)).ifPresent(listeners.messages());
+            }
+            cluster.reporter.advice(Objects.requireNonNull(aggregation.clusters().cluster(name)), now);
         }
+        changed.clear();
     }
 
-    private ReplayedHealth healthOf(String cluster) {
-        return Objects.requireNonNull(health.get(cluster));
+    private Cluster cluster(String name) {
+        return Objects.requireNonNull(clusters.get(name));
+    }
+
+    /** Only differences are used, so an overflow does no harm. */
+    private long nanos() {
+        return now.toEpochMilli() * 1_000_000;
     }
 }

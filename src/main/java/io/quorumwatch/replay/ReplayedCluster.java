@@ -17,7 +17,6 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.desk.journal.ClusterMemory;
 import io.quorumwatch.incident.IncidentLifecycle;
 import io.quorumwatch.incident.Readiness;
-import io.quorumwatch.judge.panel.JudgePanel;
 import io.quorumwatch.profile.logs.LogReader;
 import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.Page;
@@ -38,20 +37,14 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One cluster in a replay: recorded looks and time in, verdicts out. */
+/** One cluster in a replay: turns recorded scrapes and lines into readings and log events. */
 final class ReplayedCluster {
 
-    /** As often as the living desk asks whether its evidence is due. */
-    private static final Duration REVIEW = Duration.ofSeconds(1);
 
     private final ClusterConfig cluster;
     private final LookReader reader;
     private final LogReader logs;
-    private final JudgePanel panel;
-    private final IncidentLifecycle incidents;
-
-    private List<Verdict> standing = List.of();
-    private Instant nextReview = Instant.MIN;
+    private final WatchPlan plan;
     private final Supplier<PageParser> newParser;
     /** Families that a page may show and the replay may not see. */
     private final List<String> hidden;
@@ -63,8 +56,7 @@ final class ReplayedCluster {
         this.cluster = cluster;
         this.reader = reader;
         this.logs = logs;
-        this.panel = new JudgePanel(plan);
-        this.incidents = new IncidentLifecycle(plan);
+        this.plan = plan;
         Set<String> families = new TreeSet<>(reader.wantedFamilies());
         this.hidden = families.stream().filter(family -> !seen.test(family)).toList();
         families.removeIf(hidden::contains);
@@ -72,21 +64,13 @@ final class ReplayedCluster {
         cluster.members().forEach(member -> members.put(member.name(), member));
     }
 
-    /** This work is declared on whichever clusters. */
-    void declare(List<Maintenance> declared) {
-        incidents.useWindows(declared);
+    WatchPlan plan() {
+        return plan;
     }
 
-    /** Goes on where an agent before this one stopped. */
-    void resume(ClusterMemory memory, Instant now) {
+    /** Continues from the state of an earlier agent. */
+    void resume(ClusterMemory memory) {
         reader.resume(memory.at(), memory.standing());
-        panel.resume(memory.standing(), memory.at(), now);
-        incidents.restore(memory, now);
-    }
-
-    /** What an agent that begins anew must know to go on from here. */
-    ClusterMemory memory(Instant now) {
-        return incidents.snapshot(now);
     }
 
     String name() {
@@ -155,18 +139,11 @@ final class ReplayedCluster {
         return logs.read(line.member(), line.text(), line.at());
     }
 
-    /** From now on the member's log is read. */
-    List<Verdict> follow(String member, Instant now) {
+    /** The event that says that the member's log is read from now on; null if there is no such member. */
+    @Nullable
+    LogEvent follow(String member, Instant now) {
         MemberConfig config = members.get(member);
-        return config == null
-                ? List.of()
-                : judge(new LogEvent(
-                        cluster.name(), member, config.role(), now, now, EventKind.LOG_FOLLOWED, Map.of(), ""));
-    }
-
-    List<Verdict> judge(LogEvent event) {
-        incidents.accept(event);
-        return reviewed(panel.hear(event), event.readAt());
+        return config == null ? null : new LogEvent(cluster.name(), member, config.role(), now, now, EventKind.LOG_FOLLOWED, Map.of(), "");
     }
 
     Set<String> memberNames() {
@@ -188,60 +165,5 @@ final class ReplayedCluster {
         // What goes wrong is said again when the page ends.
         var unused = parser.accept(bytes, 0, bytes.length);
         return parser.finish();
-    }
-
-    /** Nobody looked for a while: what was seen before and at the end of it is not to be trusted. */
-    void doubt(AgentDoubt doubt) {
-        panel.doubt(doubt);
-        incidents.skip(Duration.ofMillis(doubt.lostMillis()));
-    }
-
-    List<Verdict> judge(MemberReading reading) {
-        List<Verdict> changes = panel.read(reading);
-        boolean unused = incidents.accept(panel.state());
-        return reviewed(changes, reading.answeredAt());
-    }
-
-    List<Verdict> judge(Instant now) {
-        return reviewed(panel.judge(now), now);
-    }
-
-    /** Stores a verdict on several clusters. */
-    void hear(Verdict verdict) {
-        incidents.accept(verdict);
-    }
-
-    /** Passes the changes to the incident, and the heartbeats as often as live watchers send them. */
-    private List<Verdict> reviewed(List<Verdict> changes, Instant now) {
-        changes.forEach(incidents::accept);
-        standing = panel.dueHeartbeats(now);
-        standing.forEach(incidents::accept);
-        return changes;
-    }
-
-    /** Evaluates the incident as the live agent does: at once after a change, and otherwise when it is due. Returns its change or null. */
-    @Nullable
-    Incident evaluateIncident(HealthReport health, Instant now) {
-        incidents.accept(Readiness.of(health, name()));
-        boolean ticks = !now.isBefore(nextReview);
-        if (ticks) {
-            nextReview = now.plus(REVIEW);
-        }
-        return incidents.isUrgent() || (ticks && incidents.isDue(now)) ? incidents.evaluate(now) : null;
-    }
-
-    /** What its judges have said to stand since this was asked last; a living judge of several clusters hears that too. */
-    List<Verdict> standing() {
-        List<Verdict> said = standing;
-        standing = List.of();
-        return said;
-    }
-
-    ClusterState state() {
-        return panel.state();
-    }
-
-    Instant nextChange(Instant now) {
-        return panel.nextChange(now);
     }
 }

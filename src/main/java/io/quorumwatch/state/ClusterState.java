@@ -1,5 +1,6 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -28,6 +29,7 @@ public final class ClusterState {
     private final LeaderHistory history;
     private final CommitProof proof;
     private final Instant lastElection;
+    private final @Nullable Instant steadySince;
 
     /** In the order of {@link #members}. */
     private final List<ServingHistory> service;
@@ -58,6 +60,7 @@ public final class ClusterState {
         this.history = history.retain(positions.keySet());
         this.proof = proof;
         this.lastElection = Instant.MIN;
+        this.steadySince = null;
         this.service = service;
     }
 
@@ -101,6 +104,10 @@ public final class ClusterState {
         List<ServingHistory> served = new ArrayList<>(before.service);
         served.set(position, served.get(position).with(this, member, at));
         service = served;
+        boolean routine = member.repeats(previous)
+                && membership.equals(before.membership)
+                && served.get(position).serving().equals(before.service.get(position).serving());
+        steadySince = routine && before.steadySince != null ? before.steadySince : at;
     }
 
     /** The state before the first reading. */
@@ -203,6 +210,14 @@ public final class ClusterState {
         members.forEach(
                 member -> json.put(member.name(), serving(member.name(), now).toJson()));
         return json;
+    }
+
+    /**
+     * Whether every scrape has succeeded for {@link Timing#SOON}, without a change of any role, link or serving state. Rules that compare
+     * members need that long to confirm a change.
+     */
+    public boolean isSteady(Instant now) {
+        return steadySince != null && now.isAfter(steadySince.plus(Timing.SOON));
     }
 
     /** The member's recent dropouts. */

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Derives each cluster's {@link ClusterState} once per reading and publishes it through {@link ClusterStates}. */
+/** Derives each cluster's {@link ClusterState} once per reading and publishes it on {@link LocalChannel#states}. */
 public final class ClusterStateTracker extends VerticleBase {
 
     private final AgentClock clock;
@@ -62,13 +62,14 @@ public final class ClusterStateTracker extends VerticleBase {
 
     private final class Tracked {
 
-        private final Consumer<ClusterState> publisher = ClusterStates.publisher(vertx.eventBus());
+        private final Consumer<ClusterState> publisher;
         private final ServingPublisher serving = new ServingPublisher(vertx.eventBus());
         private final MessageConsumer<MemberReading> readings;
         private ClusterState state;
 
         Tracked(WatchPlan plan) {
             state = ClusterState.initial(plan);
+            publisher = LocalChannel.states(plan.watched()).publisher(vertx.eventBus());
             readings = vertx.eventBus()
                     .localConsumer(Addresses.reading(plan.watched()), message -> accept(message.body()));
         }

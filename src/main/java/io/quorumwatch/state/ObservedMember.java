@@ -1,5 +1,6 @@
 package io.quorumwatch.state;
 
+import java.util.List;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One configured member and what its scrapes have shown. Immutable. */
 public final class ObservedMember {
+
+    /** The signals that describe a member's place in its group, and do not change in a healthy cluster. */
+    private static final List<Signal> STRUCTURAL = List.of(
+            Signal.LEADS, Signal.HEARS_LEADER, Signal.ELECTIONS, Signal.LEADER_CHANGES, Signal.TERM, Signal.BONDS, Signal.IN_GROUP,
+            Signal.COMMITTEE_SIZE, Signal.LEARNER, Signal.ELECTOR, Signal.CHANGES_LEAD);
 
     private final MemberConfig config;
     private final @Nullable MemberReading latest;
@@ -62,6 +68,19 @@ public final class ObservedMember {
         Instant staleAt = at.plus(staleAfter).plusMillis(1);
         return new ObservedMember(
                 config, usable, new Successes(usable, previous, staleAt, lifecycle, address), null, 0);
+    }
+
+    /** Whether both scrapes succeeded, and show the same process in the same role with the same links. */
+    boolean repeats(ObservedMember before) {
+        if (latest == null || !up() || !before.up() || latest.restarted() || !links().equals(before.links())) {
+            return false;
+        }
+        for (Signal signal : STRUCTURAL) {
+            if (Double.compare(signals().get(signal), before.signals().get(signal)) != 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public MemberConfig config() {

@@ -1,5 +1,9 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.testing.Aggregators;
+import java.util.HashMap;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +31,6 @@ import io.quorumwatch.desk.journal.ClusterMemory;
 import io.quorumwatch.desk.journal.Remembered;
 import io.quorumwatch.desk.journal.Untold;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
@@ -61,6 +64,7 @@ class IncidentTrackerVertxTest {
     private final IncidentBoard board = new IncidentBoard();
     private final BlockingQueue<ClusterMemory> journal = new LinkedBlockingQueue<>();
     private final IncidentTracker desk = new IncidentTracker(board, this::health, journal::add, clock);
+    private final Map<String, VerdictTable> tables = new HashMap<>();
     private final BlockingQueue<Incident> published = new LinkedBlockingQueue<>();
 
     private final Map<String, HealthStatus> statuses =
@@ -93,7 +97,7 @@ class IncidentTrackerVertxTest {
     }
 
     private void say(Saying saying) {
-        vertx.eventBus().publish(Addresses.verdict(saying.watched()), saying.verdict(clock.wall(), clock.wall()));
+        Aggregators.publishChange(vertx, tables, saying.verdict(clock.wall(), clock.wall()));
     }
 
     private static Saying down() {
@@ -142,7 +146,7 @@ class IncidentTrackerVertxTest {
 
     @Test
     void publishesAndShowsWhatOpensChangesAndIsResolved() throws Exception {
-        ClusterStates.publisher(vertx.eventBus())
+        LocalChannel.states("acme").publisher(vertx.eventBus())
                 .accept(ClusterState.initial(ACME)
                         .with(MemberReading.failed(
                                 "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false)));
@@ -182,7 +186,7 @@ class IncidentTrackerVertxTest {
     void evidenceThatChangesTheRankingIsNoticedWithoutAVerdict() throws Exception {
         say(down());
         assertThat(next().firstCause().cause()).isEqualTo("unknown");
-        ClusterStates.publisher(vertx.eventBus())
+        LocalChannel.states("acme").publisher(vertx.eventBus())
                 .accept(ClusterState.initial(ACME)
                         .with(MemberReading.failed(
                                 "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false)));

@@ -18,7 +18,7 @@ import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.judge.bond.BondRules;
 import io.quorumwatch.judge.escalation.EscalationRules;
 import io.quorumwatch.judge.member.MemberRules;
-import io.quorumwatch.judge.panel.JudgePanel;
+import io.quorumwatch.judge.JudgePanel;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.mosaik.BaselineRules;
 import io.quorumwatch.testing.TestClusters;

@@ -40,7 +40,7 @@ class ConditionTimelineTest {
         ConditionTimeline timeline = warned();
         Instant calm = BEGIN.plusSeconds(20);
         for (int second = 0; second < 7; second++) {
-            assertThat(timeline.seenFalse(calm.plusSeconds(second))).isFalse();
+            assertThat(timeline.seenFalse(calm.plusSeconds(second))).as("only the start of the recovery is reported").isEqualTo(second == 0);
         }
 
         seenTrue(timeline, 27, 50);
@@ -54,7 +54,7 @@ class ConditionTimelineTest {
     @Test
     void aMomentOfCalmDoesNotPutOffAPage() {
         ConditionTimeline timeline = warned();
-        assertThat(timeline.seenFalse(BEGIN.plusSeconds(20))).isFalse();
+        assertThat(timeline.seenFalse(BEGIN.plusSeconds(20))).isTrue();
 
         seenTrue(timeline, 22, 30);
 

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.judge.panel.JudgePanel;
+import io.quorumwatch.judge.JudgePanel;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.testing.Looks;
 import io.quorumwatch.testing.TestClusters;

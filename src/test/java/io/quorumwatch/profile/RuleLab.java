@@ -15,7 +15,7 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.desk.blindspot.BlindSpot;
 import io.quorumwatch.desk.blindspot.BlindSpots;
-import io.quorumwatch.judge.panel.JudgePanel;
+import io.quorumwatch.judge.JudgePanel;
 import io.quorumwatch.profile.logs.LogReader;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Look;

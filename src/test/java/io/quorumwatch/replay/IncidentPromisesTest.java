@@ -1,5 +1,6 @@
 package io.quorumwatch.replay;
 
+import io.quorumwatch.judge.EvaluationOracle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
@@ -86,7 +87,9 @@ class IncidentPromisesTest {
                         .contains(reading.watched());
             }
         });
+        Map<String, EvaluationOracle> oracles = new HashMap<>();
         replay.showStates(state -> {
+            oracles.computeIfAbsent(state.plan().watched(), name -> new EvaluationOracle(state.plan())).check(state);
             clusters.computeIfAbsent(state.plan().watched(), name -> new ClusterLedger(state.plan(), Instant.MIN))
                     .hear(state);
             checkRestarts();

@@ -1,5 +1,6 @@
 package io.quorumwatch.replay;
 
+import io.quorumwatch.desk.health.ClusterSnapshots;
 import io.quorumwatch.assembly.Judges;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
@@ -40,8 +41,8 @@ final class LiveEvaluation implements AutoCloseable {
 
     private static final Duration STEP = Duration.ofMillis(25);
 
-    /** More than the longest chain of messages: reading, state, verdict, universe verdict, incident, health. */
-    private static final int BUS_HOPS = 8;
+    /** More than the longest chain of messages: reading, state, update, table, universe update, table, incident, health. */
+    private static final int BUS_HOPS = 10;
 
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final Context context = vertx.getOrCreateContext();
@@ -73,7 +74,7 @@ final class LiveEvaluation implements AutoCloseable {
 
     private void start() throws Exception {
         Judges judges = new Judges(time);
-        HealthAggregator health = new HealthAggregator(new AgentIdentity("test", "", time.wall()), snapshot, time);
+        HealthAggregator health = new HealthAggregator(new AgentIdentity("test", "", time.wall()), snapshot, new ClusterSnapshots(), time);
         IncidentTracker incidents = new IncidentTracker(new IncidentBoard(), snapshot::report, memory -> {}, time);
         List<Deployable> verticles = new ArrayList<>(List.of(health, incidents));
         verticles.addAll(judges.verticles());
@@ -92,7 +93,7 @@ final class LiveEvaluation implements AutoCloseable {
             bus.<HealthReport>localConsumer(
                     Addresses.HEALTH, message -> results.health().add(HealthChange.of(message.body(), plan.watched())));
             List<WatchPlan> plans = List.of(plan);
-            return Future.all(health.watch(ExpectedCluster.of(plans)), incidents.watch(plans), judges.watch(plans));
+            return Future.all(health.watch(plans), incidents.watch(plans), judges.watch(plans));
         });
     }
 

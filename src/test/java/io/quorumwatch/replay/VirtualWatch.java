@@ -1,5 +1,6 @@
 package io.quorumwatch.replay;
 
+import java.util.Optional;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
@@ -82,20 +83,21 @@ class VirtualWatch {
 
     /** What survives a restart of the agent. */
     ClusterMemory memory() {
-        return cluster.memory(now);
+        return agent.memory(config.name(), now);
     }
 
     /** The member's log is read from now on. */
     void follow(String member) {
-        agent.publish(cluster, cluster.follow(member, now));
+        Optional.ofNullable(cluster.follow(member, now)).ifPresent(agent::accept);
     }
 
     /** Another agent takes over, which knows of the one before it what survives a restart. */
     void agentRestarts() {
-        ClusterMemory memory = cluster.memory(now);
+        ClusterMemory memory = agent.memory(config.name(), now);
         cluster = begun();
-        cluster.resume(memory, now);
+        cluster.resume(memory);
         agent = newAgent();
+        agent.resume(memory, now);
         verdicts.clear();
     }
 
@@ -104,14 +106,14 @@ class VirtualWatch {
         passTime(look.answeredAt());
         MemberReading reading = cluster.read(look);
         if (reading != null) {
-            agent.publish(cluster, cluster.judge(reading));
+            agent.accept(reading);
         }
     }
 
     /** Evaluates a reading from another reader. */
     void accept(MemberReading reading) {
         passTime(reading.answeredAt());
-        agent.publish(cluster, cluster.judge(reading));
+        agent.accept(reading);
     }
 
     /** A member writes a line; time passes until then. */
@@ -119,7 +121,7 @@ class VirtualWatch {
         passTime(line.at());
         LogEvent event = cluster.read(line);
         if (event != null) {
-            agent.publish(cluster, cluster.judge(event));
+            agent.accept(event);
         }
     }
 
@@ -129,7 +131,7 @@ class VirtualWatch {
     }
 
     private ReplayedAgent newAgent() {
-        return new ReplayedAgent(List.of(cluster), new ReplayedAgent.Listeners(this::keep, null, null), now);
+        return new ReplayedAgent(List.of(cluster.plan()), List.of(), new ReplayedAgent.Listeners(this::keep, null, null), now);
     }
 
     private void keep(BusMessage message) {

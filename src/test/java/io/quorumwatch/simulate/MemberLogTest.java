@@ -11,7 +11,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.judge.panel.JudgePanel;
+import io.quorumwatch.judge.JudgePanel;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.logs.LogReader;
 import io.quorumwatch.simulate.CommitteeEvent.Kind;

@@ -1,5 +1,7 @@
 package io.quorumwatch.desk.evidence;
 
+import io.quorumwatch.bus.Concern;
+import io.quorumwatch.state.TableChange;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -204,11 +206,23 @@ public final class CaseFile {
 
     /** Remembers what the judge said; returns whether that is something else than it said last. */
     public boolean hear(Verdict verdict) {
-        if (verdict.condition().equals(Condition.PARTITION.key())) {
+        trackPartition(verdict);
+        return verdicts.hear(verdict);
+    }
+
+    /** Adopts the cluster's next verdict table, and returns whether that is news. */
+    public boolean accept(TableChange change) {
+        if (change.update().concern() == Concern.BOND) {
+            change.published().forEachRemaining(this::trackPartition);
+        }
+        return verdicts.accept(change);
+    }
+
+    private void trackPartition(Verdict verdict) {
+        if (Condition.PARTITION.isOf(verdict)) {
             shape = shape.next(verdict);
             missingEdges.hear(verdict, shape);
         }
-        return verdicts.hear(verdict);
     }
 
     public WatchPlan plan() {

@@ -1,7 +1,10 @@
 package io.quorumwatch.desk.evidence;
 
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictEntry;
+import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.bus.Concern;
-import io.quorumwatch.bus.LastWord;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.TopicTable;
 import io.quorumwatch.bus.UnknownReason;
@@ -25,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 /** The last word on each condition and subject of one cluster, and what fired and has not been seen to be over. */
 public final class StandingVerdicts {
 
-    /** A judge repeats every subject it knows every 5 s; one that was not named for so long has left. */
-    private static final Duration FORGOTTEN = Duration.ofSeconds(16);
+    /** The cluster's shared table, or a private one while verdicts that were restored from the journal are still in it. */
+    private VerdictTable table = VerdictTable.EMPTY;
 
-    private final TopicTable<LastWord> last = new TopicTable<>();
+    private boolean restoring;
 
     /** What fires, or fired when it was last seen. */
     private final SortedMap<Topic, Verdict> fired = new TreeMap<>();
@@ -39,32 +42,41 @@ public final class StandingVerdicts {
      */
     private final Map<Topic, Instant> handedOver = new TreeMap<>();
 
-    /** What has fired and not been ok since. It counts whenever its input is missing, even after a hand-over. */
-    private final Set<Topic> unresolved = new HashSet<>();
-
-    /** When each judge last spoke. */
-    private final Map<Concern, Instant> spoken = new EnumMap<>(Concern.class);
-
-    private Instant nextForgetting = Instant.MIN;
+    /** Stores a verdict that is not in the cluster's table; see {@link #accept}. */
+    public boolean hear(Verdict verdict) {
+        restoring = true;
+        VerdictUpdate update = VerdictUpdate.of(VerdictUpdate.Kind.FOREIGN, verdict);
+        return adopt(update, table.with(update));
+    }
 
     /**
-     * Remembers it; returns whether it is news. Other facts behind a condition that is true are: which fragments the bonds form, for
-     * example. Behind what is not true they are not; many of those move with every heartbeat.
+     * Adopts the next table and returns whether that is news. New evidence of a true condition is, such as the sides of a partition. That of
+     * a false one changes all the time and is not.
      */
-    public boolean hear(Verdict verdict) {
-        Verdict before = of(verdict.condition(), verdict.subject());
-        boolean other = LastWord.hear(last, verdict);
-        if (verdict.at().isAfter(nextForgetting)) {
-            nextForgetting = verdict.at().plus(FORGOTTEN);
-            forgetWhoLeft();
+    boolean accept(TableChange change) {
+        VerdictTable next = restoring ? table.with(change.update()) : change.after();
+        restoring = restoring && next.entries().stream().anyMatch(entry -> entry.expiresAt() != null);
+        return adopt(change.update(), next);
+    }
+
+    private boolean adopt(VerdictUpdate update, VerdictTable next) {
+        VerdictTable previous = table;
+        table = next;
+        boolean news = false;
+        for (Verdict verdict : update.verdicts()) {
+            Verdict before = previous.verdict(verdict.condition(), verdict.subject());
+            // A watcher reports this condition as ok after restoring it, because only the incident evaluates it.
+            if (!Condition.CLUSTER_NOT_READY.isOf(verdict) && (before == null || !verdict.repeats(before))) {
+                remember(verdict.topic(), verdict);
+                news |= before == null || isNews(before, verdict);
+            }
         }
-        spoken.put(verdict.concern(), verdict.at());
-        if (other) {
-            remember(verdict.topic(), verdict);
-        }
-        return before == null
-                || (stands(verdict) && !before.evidence().equals(verdict.evidence()))
-                || (other && !before.countsAs(verdict))
+        return news;
+    }
+
+    private static boolean isNews(Verdict before, Verdict verdict) {
+        return (stands(verdict) && !before.evidence().equals(verdict.evidence()))
+                || !before.countsAs(verdict)
                 || before.state() != verdict.state()
                 || before.severity() != verdict.severity()
                 || !before.since().equals(verdict.since())
@@ -72,11 +84,6 @@ public final class StandingVerdicts {
     }
 
     private void remember(Topic topic, Verdict verdict) {
-        if (verdict.firing()) {
-            unresolved.add(topic);
-        } else if (verdict.state() == VerdictState.OK) {
-            unresolved.remove(topic);
-        }
         boolean inputMissing = lacksInput(verdict);
         boolean unknown = verdict.state() == VerdictState.UNKNOWN && (inputMissing || fired.containsKey(topic));
         if (unknown && !inputMissing && UnknownReason.handsOver(verdict.reason())) {
@@ -92,7 +99,8 @@ public final class StandingVerdicts {
     }
 
     private boolean lacksInput(Verdict verdict) {
-        return verdict.reason().equals(UnknownReason.NO_SIGNAL.word()) && unresolved.contains(verdict.topic());
+        VerdictEntry entry = table.entry(verdict.condition(), verdict.subject());
+        return verdict.reason().equals(UnknownReason.NO_SIGNAL.word()) && entry != null && entry.fired() != null;
     }
 
     /** Whether the condition is pending or firing, or was firing when its input went missing. */
@@ -107,19 +115,18 @@ public final class StandingVerdicts {
 
     /** Nobody judges any other conditions; what was said of them, perhaps to an agent before this one, is forgotten. */
     public void keepOnly(Set<String> judged) {
-        last.removeIf(word -> !judged.contains(word.verdict().condition()));
+        table = table.without(verdict -> !judged.contains(verdict.condition()));
         onlyThoseLeft();
     }
 
     /** What was said of these subjects is forgotten. */
     void forgetSubjects(Predicate<String> left) {
-        last.removeIf(word -> word.subject() != null && left.test(word.subject()));
+        table = table.without(verdict -> verdict.subject() != null && left.test(verdict.subject()));
         onlyThoseLeft();
     }
 
     private void onlyThoseLeft() {
-        fired.keySet().removeIf(topic -> last.get(topic) == null);
-        unresolved.removeIf(topic -> last.get(topic) == null);
+        fired.keySet().removeIf(topic -> table.entry(topic.condition(), topic.subject()) == null);
         handedOver.keySet().retainAll(fired.keySet());
     }
 
@@ -131,19 +138,18 @@ public final class StandingVerdicts {
 
     /** Returns the latest verdict of any condition, or null. */
     public @Nullable Verdict of(String condition, @Nullable String subject) {
-        LastWord word = last.get(condition, subject);
-        return word == null ? null : word.verdict();
+        return table.verdict(condition, subject);
     }
 
     /** The last word on the condition, of all its subjects. */
     public List<Verdict> of(Condition condition) {
-        return last.on(condition.key()).stream().map(LastWord::verdict).toList();
+        return table.entries(condition.key()).stream().map(VerdictEntry::verdict).toList();
     }
 
     /** Whether the condition is true, perhaps not for long enough to fire, for any subject. */
     public boolean stands(Condition condition) {
-        for (LastWord word : last.on(condition.key())) {
-            if (isActive(word.verdict())) {
+        for (VerdictEntry entry : table.entries(condition.key())) {
+            if (isActive(entry.verdict())) {
                 return true;
             }
         }
@@ -151,8 +157,7 @@ public final class StandingVerdicts {
     }
 
     /**
-     * Everything that fires; what fired and cannot be seen now goes on to count. A subject that its judge does not name any more, while
-     * it names others, has left; a judge that is silent has forgotten nobody.
+     * Everything that fires, or fired and cannot be evaluated now, unless its subject has left the table.
      */
     public List<Verdict> firing(Instant now) {
         if (fired.isEmpty()) {
@@ -161,7 +166,7 @@ public final class StandingVerdicts {
         fired.values()
                 .removeIf(verdict -> !now.isBefore(handedOver.getOrDefault(verdict.topic(), Instant.MAX))
                         && !awaitsSuccessor(verdict));
-        forgetWhoLeft();
+        onlyThoseLeft();
         return List.copyOf(fired.values());
     }
 
@@ -180,35 +185,23 @@ public final class StandingVerdicts {
 
     /** The latest verdict of every condition and subject. */
     public List<Verdict> all() {
-        return last.all().stream().map(LastWord::verdict).toList();
+        return table.verdicts().toList();
     }
 
     /** Everything that is true and has not been for long enough to fire. */
     public List<Verdict> pending() {
-        return last.all().stream()
-                .map(LastWord::verdict)
+        return table.verdicts()
                 .filter(verdict -> verdict.state() == VerdictState.PENDING)
                 .toList();
     }
 
     /** What is not true and yet has counted something, which may be too much soon. */
     public List<Verdict> counting() {
-        return last.all().stream()
-                .map(LastWord::verdict)
+        return table.verdicts()
                 .filter(verdict -> !stands(verdict)
                         && !fired.containsKey(verdict.topic())
                         && !verdict.times().isEmpty())
                 .toList();
-    }
-
-    private void forgetWhoLeft() {
-        last.removeIf(this::hasLeft);
-        onlyThoseLeft();
-    }
-
-    private boolean hasLeft(LastWord word) {
-        Instant judgeSpoke = spoken.get(word.verdict().concern());
-        return word.subject() != null && judgeSpoke != null && word.saidBefore(judgeSpoke.minus(FORGOTTEN));
     }
 
     /** Whether it is true, perhaps not for long enough to fire. */
@@ -226,11 +219,7 @@ public final class StandingVerdicts {
     /** What is said of all that is true, firing or not yet, and of what fired and has not been seen to be over. */
     public Collection<Verdict> symptoms() {
         Map<Topic, Verdict> symptoms = new TreeMap<>(fired);
-        last.all().forEach(word -> {
-            if (stands(word.verdict())) {
-                symptoms.put(word.verdict().topic(), word.verdict());
-            }
-        });
+        table.verdicts().filter(StandingVerdicts::stands).forEach(verdict -> symptoms.put(verdict.topic(), verdict));
         return symptoms.values();
     }
 }

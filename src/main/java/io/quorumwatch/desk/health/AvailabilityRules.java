@@ -1,5 +1,7 @@
 package io.quorumwatch.desk.health;
 
+import io.quorumwatch.state.VerdictEntry;
+import org.jspecify.annotations.Nullable;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
@@ -10,19 +12,19 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Maps the latest verdicts of one component to a health status. Ageing of unknown verdicts is left to {@link ComponentLedger}. */
+/** Maps the latest verdicts of one component to a health status. Ageing of unknown verdicts is left to {@link ConcernHealth}. */
 final class AvailabilityRules {
 
     private AvailabilityRules() {}
 
     /** The status that firing conditions give. An outage outranks a more severe condition that is not one. */
-    static Standing firing(Collection<Judged> topics, HealthPolicy policy) {
-        Judged mostSevere = null;
-        Judged outage = null;
-        for (Judged topic : topics) {
+    static Standing firing(Collection<VerdictEntry> topics, HealthPolicy policy) {
+        VerdictEntry mostSevere = null;
+        VerdictEntry outage = null;
+        for (VerdictEntry topic : topics) {
             if (topic.hurts()) {
-                mostSevere = topic.louderThan(mostSevere) ? topic : mostSevere;
-                outage = topic.louderThan(outage) && isOutage(topic, topics, policy) ? topic : outage;
+                mostSevere = isMoreSevere(topic, mostSevere) ? topic : mostSevere;
+                outage = isMoreSevere(topic, outage) && isOutage(topic, topics, policy) ? topic : outage;
             }
         }
         if (outage != null) {
@@ -31,12 +33,12 @@ final class AvailabilityRules {
         return mostSevere == null ? Standing.FINE : Standing.hurtBy(mostSevere, HealthStatus.AFFECTED);
     }
 
-    private static boolean isOutage(Judged topic, Collection<Judged> topics, HealthPolicy policy) {
+    private static boolean isOutage(VerdictEntry topic, Collection<VerdictEntry> topics, HealthPolicy policy) {
         Verdict fired = Objects.requireNonNull(topic.fired());
         if (policy.notReadyOnPage() && fired.severity().pages()) {
             return true;
         }
-        if (Condition.MEMBER_DOWN.isOf(fired) && sameCondition(topic, topics).allMatch(Judged::hurts)) {
+        if (Condition.MEMBER_DOWN.isOf(fired) && sameCondition(topic, topics).allMatch(VerdictEntry::hurts)) {
             return true;
         }
         // Stopping the faulty member ends the outage, although its own verdict cannot resolve until it returns.
@@ -51,15 +53,15 @@ final class AvailabilityRules {
      *
      * @param startupEnd an outage that has been pending since before this time may be much older than the agent
      */
-    static Standing unproven(Collection<Judged> topics, HealthPolicy policy, Instant startupEnd) {
+    static Standing unproven(Collection<VerdictEntry> topics, HealthPolicy policy, Instant startupEnd) {
         Standing standing = Standing.FINE;
-        for (Judged topic : topics) {
+        for (VerdictEntry topic : topics) {
             if (topic.everFine()) {
                 continue;
             }
             Verdict verdict = topic.verdict();
             boolean required = policy.provesServing(topic.condition())
-                    && sameCondition(topic, topics).noneMatch(Judged::everFine);
+                    && sameCondition(topic, topics).noneMatch(VerdictEntry::everFine);
             if (verdict.state() == VerdictState.PENDING
                     && (required || (policy.isOutage(verdict) && verdict.since().isBefore(startupEnd)))) {
                 return Standing.unproven(verdict);
@@ -71,7 +73,18 @@ final class AvailabilityRules {
         return standing;
     }
 
-    private static Stream<Judged> sameCondition(Judged topic, Collection<Judged> topics) {
+    /** Of two equally severe ones, the older. */
+    private static boolean isMoreSevere(VerdictEntry entry, @Nullable VerdictEntry other) {
+        if (other == null) {
+            return true;
+        }
+        Verdict own = Objects.requireNonNull(entry.fired());
+        Verdict others = Objects.requireNonNull(other.fired());
+        int order = own.severity().compareTo(others.severity());
+        return order > 0 || (order == 0 && own.since().isBefore(others.since()));
+    }
+
+    private static Stream<VerdictEntry> sameCondition(VerdictEntry topic, Collection<VerdictEntry> topics) {
         return topics.stream().filter(other -> other.condition().equals(topic.condition()));
     }
 }

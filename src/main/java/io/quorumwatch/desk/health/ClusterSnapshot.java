@@ -5,52 +5,90 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.VerdictTable;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cluster as it was seen last: an immutable snapshot.
+ * One cluster's state and verdicts at one moment. It only refers to both, so it is cheap to make; its views are built when they are read.
  *
- * @param name its configured name
- * @param profile the name of its profile
- * @param critical whether it may make the aggregate {@code not_ready}
- * @param freshFor how old a look may be before one must not act on it
- * @param declaredAt since when it is watched
- * @param at when this snapshot was made
- * @param looked whether every member that was known at first has been looked at, or the look at it was given up
- * @param members all members by name
- * @param votes how many votes there are; more than members that vote are known where more are configured than were found
- * @param verdicts the last word about each condition and subject, by condition, then subject
- * @param looming those of them that are pending and will fire soon when they stay true, see {@link Timing#SOON}
- * @param rounds how rounds went in the last hour, the oldest first
- * @param state the shared state that it was made from
+ * @param declaredAt since when the cluster is watched
+ * @param at when the latest scrape or update arrived
+ * @param looked whether every member that was known at first has been scraped, successfully or not
+ * @param rounds the rounds of the last hour, the oldest first
  */
 public record ClusterSnapshot(
-        String name,
-        String profile,
-        boolean critical,
-        Duration freshFor,
-        Instant declaredAt,
-        Instant at,
-        boolean looked,
-        SortedMap<String, MemberSnapshot> members,
-        int votes,
-        List<Verdict> verdicts,
-        List<Verdict> looming,
-        List<RoundPoint> rounds,
-        ClusterState state) {
+        ClusterState state, VerdictTable table, List<RoundPoint> rounds, Instant declaredAt, Instant at, boolean looked) {
 
-    public ClusterSnapshot {
-        members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
-        verdicts = List.copyOf(verdicts);
-        looming = List.copyOf(looming);
-        rounds = List.copyOf(rounds);
+    static ClusterSnapshot initial(WatchPlan plan, Instant now) {
+        return new ClusterSnapshot(ClusterState.initial(plan), VerdictTable.EMPTY, List.of(), now, now, false);
+    }
+
+    /** Drops the verdicts of concerns that the plan no longer has, because no watcher would. */
+    ClusterSnapshot with(WatchPlan plan, Instant now) {
+        if (plan.equals(state.plan())) {
+            return this;
+        }
+        VerdictTable retained = table.without(verdict -> verdict.state() == VerdictState.OK && !plan.concerns().contains(verdict.concern()));
+        return next(state.withPlan(plan), retained, rounds, now);
+    }
+
+    ClusterSnapshot with(ClusterState shared, Instant now) {
+        return next(shared.withPlan(state.plan()), table, rounds, now);
+    }
+
+    ClusterSnapshot with(VerdictTable verdicts, List<RoundPoint> points, Instant now) {
+        return next(state, verdicts, points, now);
+    }
+
+    private ClusterSnapshot next(ClusterState next, VerdictTable verdicts, List<RoundPoint> points, Instant now) {
+        boolean scraped = looked || (!next.members().isEmpty() && next.allScraped());
+        return new ClusterSnapshot(next, verdicts, points, declaredAt, now, scraped);
+    }
+
+    public String name() {
+        return state.plan().watched();
+    }
+
+    public String profile() {
+        return state.plan().cluster().profile();
+    }
+
+    /** Whether it can make the aggregate {@code not_ready}. */
+    public boolean critical() {
+        return state.plan().critical();
+    }
+
+    /** How old a scrape may be for decisions to rely on it. */
+    public Duration freshFor() {
+        return state.plan().cluster().readingsLast();
+    }
+
+    /** The number of votes, including those of members that are not configured. */
+    public int votes() {
+        return state.membership().votes();
+    }
+
+    /** All members by name. */
+    public SortedMap<String, MemberSnapshot> members() {
+        SortedMap<String, MemberSnapshot> members = new TreeMap<>();
+        for (ObservedMember member : state.members()) {
+            String name = member.name();
+            boolean inGroup = state.membership().group().contains(name);
+            members.put(name, new MemberSnapshot(name, member.config().role(), inGroup, role(member), member.latest(), member.lastSuccess()));
+        }
+        return members;
+    }
+
+    public MemberState role(ObservedMember member) {
+        return MemberState.of(state, member, at, condition -> table.state(condition, member.name()));
     }
 
     /** The members that lead, sorted. */
@@ -58,35 +96,28 @@ public record ClusterSnapshot(
         return state.leaders(at).stream().sorted().toList();
     }
 
-    /** What is not in order: conditions that are true, and such as cannot be judged though the cluster has what they need. */
+    /** By condition, then subject. */
+    public List<Verdict> verdicts() {
+        return table.verdicts().toList();
+    }
+
+    /** The conditions that are true, or cannot be evaluated although the cluster exports what they need. */
     public List<Verdict> findings() {
-        return verdicts.stream()
-                .filter(verdict -> verdict.state() != VerdictState.OK && !blindSpot(verdict))
-                .toList();
+        return table.verdicts().filter(verdict -> verdict.state() != VerdictState.OK && !isBlindSpot(verdict)).toList();
     }
 
-    /** The conditions that can never be judged here, because the cluster does not export what they need; sorted. */
+    /** The conditions for which the cluster exports no input, sorted. */
     public List<String> blindSpots() {
-        return verdicts.stream()
-                .filter(ClusterSnapshot::blindSpot)
-                .map(Verdict::condition)
-                .distinct()
-                .toList();
+        return table.verdicts().filter(ClusterSnapshot::isBlindSpot).map(Verdict::condition).distinct().toList();
     }
 
-    /** A figure that a judge has put into its evidence; null when it is not known at present. */
+    /** A value in the evidence of a cluster-wide condition; null while that is unknown. */
     public @Nullable Object figure(Condition condition, String figure) {
-        for (Verdict verdict : verdicts) {
-            if (verdict.condition().equals(condition.key()) && verdict.subject() == null) {
-                return verdict.state() == VerdictState.UNKNOWN
-                        ? null
-                        : verdict.evidence().get(figure);
-            }
-        }
-        return null;
+        Verdict verdict = table.verdict(condition.key(), null);
+        return verdict == null || verdict.state() == VerdictState.UNKNOWN ? null : verdict.evidence().get(figure);
     }
 
-    private static boolean blindSpot(Verdict verdict) {
+    private static boolean isBlindSpot(Verdict verdict) {
         return verdict.state() == VerdictState.UNKNOWN && verdict.reason().equals(UnknownReason.NO_SIGNAL.word());
     }
 }

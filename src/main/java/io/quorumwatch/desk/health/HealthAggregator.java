@@ -6,8 +6,11 @@ import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.state.VerdictBatches;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
@@ -16,60 +19,57 @@ import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Listens to all judges, keeps the {@link HealthLedger}, and shows and publishes the report.
+ * The verticle that every watcher reports to. It owns the verdict tables, derives health from them, and passes each change on to incidents,
+ * the log and the public verdict addresses. {@code /health} and {@code /metrics} read its state without sending it a message.
  *
- * <p>A change of status or reason is shown at once, at most every {@link #CALM} so that a storm of changes does not make a report for
- * each and reports take at most a tenth of the loop's time however many clusters there are; ages are brought up to date every
- * {@link #REFRESH}. Its methods may be called from any thread once it is deployed.
+ * <p>A new status is shown at once, but reports take at most a tenth of the event loop's time. Ages are refreshed every {@link #REFRESH}.
+ * Public methods may be called from any thread once it is deployed.
  */
 public final class HealthAggregator extends VerticleBase {
 
     static final Duration REFRESH = Duration.ofMillis(500);
-    static final Duration CALM = Duration.ofMillis(10);
+    static final Duration MIN_SPACING = Duration.ofMillis(10);
 
-    /** The loop is asked at least every {@link #REFRESH}; when it was not for so long, the agent stood still. */
-    private static final long STOOD_STILL_NANOS = PauseDetector.JUMP.toNanos();
-
-    /** After a report that took long, so many times as long passes without another. */
+    /** After a report, this many times its duration passes without another. */
     private static final int REST = 9;
 
     private final HealthSnapshot snapshot;
     private final AgentClock clock;
-    private final HealthLedger ledger;
-    private final Map<String, MessageConsumer<List<Verdict>>> listening = new HashMap<>();
+    private final Aggregation aggregation;
+    private final HealthState health;
     private final ReportRequests requests;
-    private @Nullable PollLoop refresh;
+    private final Map<String, MessageConsumer<ClusterState>> states = new HashMap<>();
+    private HealthOverlay overlay = own -> own;
+    private Runnable teardown = () -> {};
     private @Nullable Alarm soon;
     private boolean waiting;
     private long shownNanos;
-    private long calmNanos = CALM.toNanos();
-    private long published = -1;
+    private long spacingNanos = MIN_SPACING.toNanos();
+    private long shownEdition = -1;
+    private long publishedEdition = -1;
     private long aliveNanos;
-    private HealthOverlay overlay = own -> own;
 
-    /**
-     * @param identity what the report says about the agent itself
-     * @param snapshot where the report is shown
-     */
-    public HealthAggregator(AgentIdentity identity, HealthSnapshot snapshot, AgentClock clock) {
+    /** Writes its report to {@code snapshot}, and the clusters' states and verdicts to {@code clusters}. */
+    public HealthAggregator(AgentIdentity identity, HealthSnapshot snapshot, ClusterSnapshots clusters, AgentClock clock) {
         this.snapshot = snapshot;
         this.clock = clock;
-        ledger = new HealthLedger(identity, clock.wall());
+        health = new HealthState(identity, clock.wall());
+        aggregation = new Aggregation(clusters, health);
         requests = new ReportRequests(snapshot);
-        aliveNanos = clock.nanos();
     }
 
     /** Call before deployment. */
@@ -79,120 +79,105 @@ public final class HealthAggregator extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        BusCodec.registerAll(vertx.eventBus());
-        Timers timers = Timers.of(vertx);
+        EventBus bus = vertx.eventBus();
+        BusCodec.registerAll(bus);
         aliveNanos = clock.nanos();
-        soon = new Alarm(timers, clock, this::show);
-        refresh = new PollLoop(timers, clock, REFRESH, this::show);
+        Alarm alarm = new Alarm(Timers.of(vertx), clock, this::show);
+        soon = alarm;
+        PollLoop refresh = new PollLoop(Timers.of(vertx), clock, REFRESH, this::show);
         refresh.start(REFRESH);
-        vertx.eventBus().addInboundInterceptor(requests);
-        MessageConsumer<Object> asked = vertx.eventBus().localConsumer(Addresses.HEALTH, report -> {});
-        MessageConsumer<AgentDoubt> doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, doubt -> {
-            noticeOwnPause();
-            changed(ledger.doubt(doubt.body()));
-        });
-        MessageConsumer<Incident> incidents =
-                vertx.eventBus().localConsumer(Addresses.INCIDENT, incident -> changed(ledger.hear(incident.body())));
+        VerdictAddresses addresses = new VerdictAddresses(bus);
+        bus.addInboundInterceptor(requests).addOutboundInterceptor(addresses);
+        teardown = () -> {
+            bus.removeInboundInterceptor(requests).removeOutboundInterceptor(addresses);
+            refresh.stop();
+            alarm.cancel();
+        };
+        Consumer<TableChange> subscribers = LocalChannel.TABLES.publisher(bus).andThen(addresses::publish);
         show();
-        return Future.join(asked.completion(), doubts.completion(), incidents.completion());
+        return Future.join(
+                LocalChannel.UPDATES.subscribe(bus, update -> change(() -> accept(update, subscribers))).completion(),
+                bus.localConsumer(Addresses.HEALTH, answeredByInterceptor -> {}).completion(),
+                bus.<AgentDoubt>localConsumer(Addresses.DOUBT, doubt -> change(() -> health.accept(doubt.body()))).completion(),
+                bus.<Incident>localConsumer(Addresses.INCIDENT, incident -> change(() -> health.accept(incident.body()))).completion());
     }
 
     @Override
     public Future<?> stop() {
-        vertx.eventBus().removeInboundInterceptor(requests);
-        if (refresh != null) {
-            refresh.stop();
-        }
-        if (soon != null) {
-            soon.cancel();
-        }
+        teardown.run();
         return Future.succeededFuture();
     }
 
-    /**
-     * Watches exactly these clusters from now on, whatever was watched before.
-     *
-     * @return when every verdict that is sent from then on is heard
-     */
-    public Future<Void> watch(Collection<ExpectedCluster> clusters) {
-        return OnContext.run(context, () -> rewatch(clusters));
-    }
-
-    private Future<Void> rewatch(Collection<ExpectedCluster> clusters) {
-        long before = ledger.edition();
-        Set<String> names = clusters.stream().map(ExpectedCluster::name).collect(Collectors.toUnmodifiableSet());
-        listening.keySet().stream()
-                .filter(name -> !names.contains(name))
-                .toList()
-                .forEach(this::forget);
-        clusters.forEach(cluster -> ledger.expect(cluster, clock.wall()));
-        List<Future<Void>> heard = new ArrayList<>();
-        for (String name : names) {
-            heard.add(listening.computeIfAbsent(name, this::listen).completion());
-        }
-        changed(ledger.edition() != before);
-        return Future.join(heard).mapEmpty();
-    }
-
-    /** Shows a part of the agent as the component {@code agent/<part>}, until it is noted again; see {@link HealthLedger#note}. */
-    public void note(String part, HealthStatus status, @Nullable String reason, Map<String, Object> details) {
-        context.runOnContext(now -> changed(ledger.note(part, status, reason, details, clock.wall())));
-    }
-
-    private MessageConsumer<List<Verdict>> listen(String cluster) {
-        return VerdictBatches.subscribe(vertx.eventBus(), cluster, batch -> {
-            noticeOwnPause();
-            changed(ledger.hear(batch));
+    /** Watches exactly these clusters. Completes when their states and updates are received. */
+    public Future<Void> watch(List<WatchPlan> plans) {
+        return OnContext.run(context, () -> {
+            change(() -> aggregation.watch(plans, clock.wall()));
+            Set<String> names = aggregation.clusters().all().keySet();
+            List<Future<?>> changes = new ArrayList<>();
+            states.forEach((name, subscription) -> {
+                if (!names.contains(name)) {
+                    changes.add(subscription.unregister());
+                }
+            });
+            states.keySet().retainAll(names);
+            names.forEach(name -> changes.add(states.computeIfAbsent(name, this::subscribe).completion()));
+            return Future.join(changes).mapEmpty();
         });
     }
 
-    private void forget(String cluster) {
-        ledger.forget(cluster);
-        MessageConsumer<List<Verdict>> gone = listening.remove(cluster);
-        if (gone != null) {
-            gone.unregister();
-        }
+    /** Shows a part of the agent as the component {@code agent/<part>}; see {@link HealthState#note}. */
+    public void note(String part, HealthStatus status, @Nullable String reason, Map<String, Object> details) {
+        context.runOnContext(now -> change(() -> health.note(part, status, reason, details, clock.wall())));
     }
 
-    private void changed(boolean news) {
-        if (!news || waiting || soon == null) {
+    private MessageConsumer<ClusterState> subscribe(String cluster) {
+        return LocalChannel.states(cluster).subscribe(vertx.eventBus(), state -> aggregation.clusters().accept(state, clock.wall()));
+    }
+
+    private void accept(VerdictUpdate update, Consumer<TableChange> subscribers) {
+        Optional.ofNullable(aggregation.accept(update, clock.wall())).ifPresent(subscribers);
+    }
+
+    /** Applies a change, and shows the report as soon as its spacing allows if a status has changed. */
+    private void change(Runnable change) {
+        skipOwnPause();
+        change.run();
+        if (health.edition() == shownEdition || waiting || soon == null) {
             return;
         }
         long passed = clock.nanos() - shownNanos;
-        if (passed >= calmNanos) {
+        if (passed >= spacingNanos) {
             show();
         } else {
             waiting = true;
-            soon.setIn(Duration.ofNanos(calmNanos - passed));
+            soon.setIn(Duration.ofNanos(spacingNanos - passed));
         }
     }
 
-    /**
-     * After a pause this loop may be the first to run, before anybody has told of it. The monotonic clock tells, for that of the wall may
-     * be moved while nobody stood still.
-     */
-    private void noticeOwnPause() {
+    /** After a pause, this event loop may run before the pause is announced. The monotonic clock shows it, whatever the wall clock did. */
+    private void skipOwnPause() {
         long nanos = clock.nanos();
         long passed = nanos - aliveNanos;
         aliveNanos = nanos;
-        if (passed >= STOOD_STILL_NANOS) {
+        if (passed >= PauseDetector.JUMP.toNanos()) {
             Instant wall = clock.wall();
-            ledger.slept(wall.minusNanos(passed), wall);
+            health.skip(wall.minusNanos(passed), wall);
         }
     }
 
     private void show() {
-        noticeOwnPause();
+        skipOwnPause();
         waiting = false;
         long began = clock.nanos();
-        HealthReport report = overlay.apply(ledger.report(clock.wall()));
+        HealthReport report = overlay.apply(health.report(clock.wall()));
         snapshot.show(report);
-        long edition = ledger.edition() + overlay.edition();
-        if (edition != published) {
-            published = edition;
+        shownEdition = health.edition();
+        long edition = shownEdition + overlay.edition();
+        if (edition != publishedEdition) {
+            publishedEdition = edition;
             vertx.eventBus().publish(Addresses.HEALTH, report);
         }
         shownNanos = clock.nanos();
-        calmNanos = Math.min(REFRESH.toNanos(), Math.max(CALM.toNanos(), REST * (shownNanos - began)));
+        spacingNanos = Math.min(REFRESH.toNanos(), Math.max(MIN_SPACING.toNanos(), REST * (shownNanos - began)));
     }
 }

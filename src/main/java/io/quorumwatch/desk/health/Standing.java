@@ -1,5 +1,6 @@
 package io.quorumwatch.desk.health;
 
+import io.quorumwatch.state.VerdictEntry;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
@@ -34,7 +35,7 @@ record Standing(HealthStatus status, @Nullable String reason, Map<String, Object
     }
 
     /** The standing that a condition gives which fires, or which fired when it was last seen. */
-    static Standing hurtBy(Judged judged, HealthStatus status) {
+    static Standing hurtBy(VerdictEntry judged, HealthStatus status) {
         Verdict fired = Objects.requireNonNull(judged.fired());
         Map<String, Object> details = new HashMap<>(fired.evidence());
         details.put("severity", fired.severity().word());
@@ -54,7 +55,7 @@ record Standing(HealthStatus status, @Nullable String reason, Map<String, Object
     }
 
     /** The standing that a condition gives which cannot be judged, at the stage of ageing that it has reached. */
-    static Standing blindTo(Judged judged, HealthStatus stage) {
+    static Standing blindTo(VerdictEntry judged, HealthStatus stage) {
         if (stage == HealthStatus.READY) {
             return FINE;
         }

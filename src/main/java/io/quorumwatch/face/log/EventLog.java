@@ -1,5 +1,8 @@
 package io.quorumwatch.face.log;
 
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.HealthReport;
@@ -7,8 +10,6 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.ClusterStates;
-import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -48,7 +49,8 @@ public final class EventLog extends VerticleBase {
         var doubts = bus.<AgentDoubt>localConsumer(Addresses.DOUBT, message -> log(List.of(entry(message.body()))));
         var incidents = bus.<Incident>localConsumer(
                 Addresses.INCIDENT, message -> log(List.of(IncidentStory.entry(message.body()))));
-        return Future.all(reports.completion(), doubts.completion(), incidents.completion(), subscribe());
+        var tables = LocalChannel.TABLES.subscribe(bus, this::accept);
+        return Future.all(tables.completion(), reports.completion(), doubts.completion(), incidents.completion(), subscribe());
     }
 
     /** Logs events of these clusters from now on, as after a reload. May be called from any thread. */
@@ -57,6 +59,14 @@ public final class EventLog extends VerticleBase {
             watched = Set.copyOf(changed);
             return subscribe();
         });
+    }
+
+    private void accept(TableChange change) {
+        Cluster cluster = clusters.get(change.update().watched());
+        if (cluster != null) {
+            cluster.table = change.after();
+            log(cluster.verdicts.entries(change));
+        }
     }
 
     private Future<Void> subscribe() {
@@ -79,18 +89,18 @@ public final class EventLog extends VerticleBase {
 
     private static final class Cluster {
         private final LookStory looks = new LookStory();
-        private final VerdictStory verdicts = new VerdictStory();
+        private final VerdictLogger verdicts = new VerdictLogger();
+        private VerdictTable table = VerdictTable.EMPTY;
         private final List<MessageConsumer<?>> consumers;
 
         private Cluster(EventBus bus, String name) {
             consumers = List.of(
-                    ClusterStates.subscribe(bus, name, this::look),
-                    VerdictBatches.subscribe(bus, name, batch -> batch.forEach(verdict -> log(verdicts.take(verdict)))),
+                    LocalChannel.states(name).subscribe(bus, this::look),
                     bus.<LogEvent>localConsumer(Addresses.event(name), message -> log(LogStory.of(message.body()))));
         }
 
         private void look(ClusterState state) {
-            log(looks.take(state, condition -> verdicts.stateOf(state.reading().member(), condition)));
+            log(looks.take(state, condition -> table.state(condition, state.reading().member())));
         }
     }
 

@@ -36,7 +36,7 @@ final class HealthStory {
                     .with("state_type", "health")
                     .with("reason", "components")
                     .with("causes", report.causes())
-                    .with("duration_ms", VerdictStory.millis(aggregateSince, report.generatedAt())));
+                    .with("duration_ms", VerdictLogger.millis(aggregateSince, report.generatedAt())));
             aggregateSince = report.generatedAt();
         }
         return news;
@@ -51,7 +51,7 @@ final class HealthStory {
                 .with("state_type", "component")
                 .with("component", is.name().substring(slash + 1))
                 .with("reason", reason(was, is))
-                .with("duration_ms", VerdictStory.millis(was.since(), now));
+                .with("duration_ms", VerdictLogger.millis(was.since(), now));
     }
 
     /** What is ready has no reason to be so, but one to have become it. */

@@ -59,7 +59,7 @@ final class LookStory {
                     .with("target_member", reading.member())
                     .with("reason", reading.failure());
             LogEntry told = reading.error() == null ? failed : failed.with("error", reading.error());
-            news.add(told.with("duration_ms", VerdictStory.millis(reading.askedAt(), reading.answeredAt())));
+            news.add(told.with("duration_ms", VerdictLogger.millis(reading.askedAt(), reading.answeredAt())));
         }
     }
 
@@ -76,7 +76,7 @@ final class LookStory {
                     .with("previous", before)
                     .with("new", state)
                     .with("reason", reason(reading, state))
-                    .with("duration_ms", VerdictStory.millis(member.since, reading.answeredAt())));
+                    .with("duration_ms", VerdictLogger.millis(member.since, reading.answeredAt())));
         }
         member.state = state;
         member.since = reading.answeredAt();
@@ -110,7 +110,7 @@ final class LookStory {
         news.add(
                 before == null && leaderSince.equals(Instant.MIN)
                         ? entry
-                        : entry.with("duration_ms", VerdictStory.millis(leaderSince, reading.answeredAt())));
+                        : entry.with("duration_ms", VerdictLogger.millis(leaderSince, reading.answeredAt())));
         leader = now;
         leaderSince = reading.answeredAt();
     }

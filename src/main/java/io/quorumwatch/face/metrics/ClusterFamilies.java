@@ -82,9 +82,9 @@ final class ClusterFamilies {
     }
 
     private static void conditionFiring(FamilySamples samples, ClusterMeters cluster, Instant now) {
-        cluster.conditions().forEach((key, condition) -> {
-            Optional<Severity> firing = condition.firing(now);
-            firing.or(() -> condition.calm(now))
+        cluster.transitions().keySet().forEach(key -> {
+            Optional<Severity> firing = cluster.severity(key, now, Verdict::firing);
+            firing.or(() -> cluster.severity(key, now, verdict -> verdict.state() != VerdictState.UNKNOWN))
                     .ifPresent(
                             severity -> samples.add(firing.isPresent() ? 1 : 0, cluster.name(), key, severity.word()));
         });
@@ -127,9 +127,9 @@ final class ClusterFamilies {
     }
 
     private static void conditionTransitions(FamilySamples samples, ClusterMeters cluster, Instant now) {
-        cluster.conditions().forEach((key, condition) -> {
+        cluster.transitions().forEach((key, counts) -> {
             for (VerdictState to : VerdictState.values()) {
-                samples.add(condition.transitions(to), cluster.name(), key, to.word());
+                samples.add(counts[to.ordinal()], cluster.name(), key, to.word());
             }
         });
     }

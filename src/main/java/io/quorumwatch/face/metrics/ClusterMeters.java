@@ -1,5 +1,13 @@
 package io.quorumwatch.face.metrics;
 
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.desk.health.ClusterSnapshots;
+import io.quorumwatch.state.VerdictEntry;
+import io.quorumwatch.state.VerdictTable;
+import java.util.Comparator;
+import java.util.function.Predicate;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -21,15 +29,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What is known of one cluster: its latest state, the last verdict of each condition and subject, and what has been
- * counted. Whether that is still true is asked with the present time, when the page is written.
- */
+/** The counters of one cluster, and the views of its state and verdict table that the metric families read. */
 final class ClusterMeters {
+
+    /** The verdicts of a watcher that has missed four heartbeats are not exported. */
+    static final Duration VERDICTS_LAST = Duration.ofSeconds(20);
 
     private static final Signal[] SIGNALS = Signal.values();
 
-    private final Map<String, ConditionLedger> conditions = new HashMap<>();
+    private final Map<String, long[]> transitions = new HashMap<>();
     private final Map<String, Instant> certificateExpiries = new HashMap<>();
     private final Instant[] saidAt = new Instant[SIGNALS.length];
     private final long[] failures = new long[ScrapeFailure.values().length];
@@ -40,6 +48,7 @@ final class ClusterMeters {
 
     private MeteredCluster cluster;
     private @Nullable ClusterState state;
+    private VerdictTable table = VerdictTable.EMPTY;
     private long succeeded;
     private long bytes = -1;
     private boolean followsIncidents;
@@ -59,12 +68,12 @@ final class ClusterMeters {
 
         certificateExpiries.keySet().retainAll(changed.members());
 
-        conditions.keySet().retainAll(changed.conditions());
+        transitions.keySet().retainAll(changed.conditions());
         addConditions();
     }
 
     private void addConditions() {
-        cluster.conditions().forEach(key -> conditions.computeIfAbsent(key, name -> new ConditionLedger()));
+        cluster.conditions().forEach(key -> transitions.computeIfAbsent(key, name -> new long[VerdictState.values().length]));
     }
 
     void update(ClusterState next) {
@@ -72,7 +81,6 @@ final class ClusterMeters {
         if (!members().contains(reading.member())) {
             return;
         }
-        state = next;
         Instant expiry = reading.status().certificateExpiry();
         if (expiry != null) {
             certificateExpiries.put(reading.member(), expiry);
@@ -90,18 +98,25 @@ final class ClusterMeters {
         }
     }
 
-    /** Returns false, and ignores the verdict, if its condition is not enabled or is evaluated by the incident. */
-    boolean verdict(Verdict verdict) {
-        ConditionLedger condition = conditions.get(verdict.condition());
-        if (condition == null || Condition.CLUSTER_NOT_READY.isOf(verdict)) {
+    /** Reads the aggregator's current state, for the collection that follows. */
+    void refresh(ClusterSnapshots clusters) {
+        ClusterSnapshot snapshot = clusters.cluster(name());
+        state = snapshot == null ? null : snapshot.state();
+        table = clusters.verdicts(name());
+    }
+
+    /** Counts a verdict, and returns whether its condition is one that a watcher evaluates for this cluster. */
+    boolean count(Verdict verdict) {
+        long[] counts = transitions.get(verdict.condition());
+        if (counts == null || Condition.CLUSTER_NOT_READY.isOf(verdict)) {
             return false;
         }
-        condition.verdict(verdict);
+        counts[verdict.state().ordinal()] += verdict.state() == verdict.previous() ? 0 : 1;
         rounds.take(verdict.evidence());
         return true;
     }
 
-    /** Empty before the first scrape. */
+    /** Empty for the agent itself. */
     Optional<String> profile() {
         return Optional.ofNullable(state).map(known -> known.plan().cluster().profile());
     }
@@ -158,19 +173,32 @@ final class ClusterMeters {
         return state == null ? Serving.UNKNOWN : state.serving(member, now);
     }
 
-    Map<String, ConditionLedger> conditions() {
-        return conditions;
+    /** How often each condition has entered each state, by the state's ordinal. */
+    Map<String, long[]> transitions() {
+        return transitions;
+    }
+
+    /** The highest severity among the condition's current verdicts that match. */
+    Optional<Severity> severity(String condition, Instant now, Predicate<Verdict> filter) {
+        return table.entries(condition).stream()
+                .filter(entry -> isCurrent(entry, now) && filter.test(entry.verdict()))
+                .map(entry -> entry.verdict().severity())
+                .max(Comparator.naturalOrder());
+    }
+
+    private boolean isCurrent(VerdictEntry entry, Instant now) {
+        return table.confirmedAt(entry).plus(VERDICTS_LAST).isAfter(now) && !Condition.CLUSTER_NOT_READY.isOf(entry.verdict());
     }
 
     boolean judges(String condition) {
-        return conditions.containsKey(condition);
+        return transitions.containsKey(condition);
     }
 
     /** The last verdict; null when there is none or its judge has fallen silent. */
     @Nullable
     Verdict verdict(String condition, @Nullable String subject, Instant now) {
-        ConditionLedger ledger = conditions.get(condition);
-        return ledger == null ? null : ledger.of(subject, now);
+        VerdictEntry entry = table.entry(condition, subject);
+        return entry != null && judges(condition) && isCurrent(entry, now) ? entry.verdict() : null;
     }
 
     /** What the member is in its committee, by its last look. */

@@ -1,5 +1,7 @@
 package io.quorumwatch.face.metrics;
 
+import io.quorumwatch.state.LocalChannel;
+import java.util.Objects;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -7,8 +9,6 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.state.ClusterStates;
-import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;
@@ -37,7 +37,7 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
     private final MetricsLedger ledger;
     private final PrometheusMeterRegistry registry;
     private final AgentClock clock;
-    private final Map<String, List<MessageConsumer<?>>> subscriptions = new HashMap<>();
+    private final Map<String, MessageConsumer<?>> subscriptions = new HashMap<>();
     private final List<MultiCollector> included = new CopyOnWriteArrayList<>();
     private Collection<MeteredCluster> watched;
     private volatile @Nullable PageQueue pages;
@@ -68,9 +68,10 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
         var health = bus.<HealthReport>localConsumer(Addresses.HEALTH, message -> ledger.health(message.body()));
         var doubt = bus.<AgentDoubt>localConsumer(Addresses.DOUBT, message -> ledger.doubt(message.body()));
         var incidents = bus.<Incident>localConsumer(Addresses.INCIDENT, message -> ledger.incident(message.body()));
+        var tables = LocalChannel.TABLES.subscribe(bus, change -> ledger.count(change.update()));
         registration = CollectorRegistration.register(registry, this::collect);
         pages = new PageQueue(context, registration.registry());
-        return Future.all(health.completion(), doubt.completion(), incidents.completion(), subscribe());
+        return Future.all(health.completion(), doubt.completion(), incidents.completion(), tables.completion(), subscribe());
     }
 
     @Override
@@ -128,22 +129,16 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
         for (MeteredCluster cluster : watched) {
             if (!gone.remove(cluster.name())) {
                 ledger.followsIncidents(cluster.name());
-                subscriptions
-                        .computeIfAbsent(cluster.name(), this::consumers)
-                        .forEach(consumer -> changes.add(consumer.completion()));
+                changes.add(subscriptions.computeIfAbsent(cluster.name(), this::subscribe).completion());
             }
         }
         for (String cluster : gone) {
-            subscriptions.getOrDefault(cluster, List.of()).forEach(consumer -> changes.add(consumer.unregister()));
-            subscriptions.remove(cluster);
+            changes.add(Objects.requireNonNull(subscriptions.remove(cluster)).unregister());
         }
         return Future.all(changes).mapEmpty();
     }
 
-    private List<MessageConsumer<?>> consumers(String cluster) {
-        EventBus bus = vertx.eventBus();
-        return List.of(
-                ClusterStates.subscribe(bus, cluster, ledger::update),
-                VerdictBatches.subscribe(bus, cluster, ledger::verdicts));
+    private MessageConsumer<?> subscribe(String cluster) {
+        return LocalChannel.states(cluster).subscribe(vertx.eventBus(), ledger::update);
     }
 }

@@ -1,5 +1,7 @@
 package io.quorumwatch.face.metrics;
 
+import io.quorumwatch.desk.health.ClusterSnapshots;
+import io.quorumwatch.state.VerdictUpdate;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.ComponentHealth;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class MetricsLedger {
 
     private final AgentLedger agent;
+    private final ClusterSnapshots snapshots;
     private final Map<String, ClusterMeters> clusters = new ConcurrentHashMap<>();
     private volatile @Nullable HealthReport health;
 
@@ -36,8 +39,10 @@ public final class MetricsLedger {
      * @param version the agent's version
      * @param agent the agent's name
      * @param startedAt when its process started
+     * @param snapshots the health aggregator's state, from which the gauges are read
      */
-    public MetricsLedger(String version, String agent, Instant startedAt) {
+    public MetricsLedger(String version, String agent, Instant startedAt, ClusterSnapshots snapshots) {
+        this.snapshots = snapshots;
         this.agent = new AgentLedger(version, agent, startedAt);
         count(MetricNames.CONFIG_RELOADS, 0, "ok");
         count(MetricNames.CONFIG_RELOADS, 0, "failed");
@@ -56,16 +61,16 @@ public final class MetricsLedger {
         }
     }
 
-    /** Records the state that a scrape produced. */
+    /** Counts the scrape that produced this state. */
     public void update(ClusterState state) {
         in(state.plan().watched(), cluster -> cluster.update(state));
     }
 
-    /** Records a batch of verdicts on one cluster. */
-    public void verdicts(List<Verdict> batch) {
-        in(batch.get(0).watched(), cluster -> {
-            for (Verdict verdict : batch) {
-                if (cluster.verdict(verdict) && verdict.firing()) {
+    /** Counts the transitions and rounds in an update. */
+    public void count(VerdictUpdate update) {
+        in(update.watched(), cluster -> {
+            for (Verdict verdict : update.verdicts()) {
+                if (cluster.count(verdict) && verdict.firing()) {
                     agent.verdict(verdict);
                 }
             }
@@ -129,8 +134,10 @@ public final class MetricsLedger {
         for (String watched : new TreeSet<>(clusters.keySet())) {
             in(
                     watched,
-                    cluster -> families.forEach(
-                            (family, samples) -> ClusterFamilies.collect(family, samples, cluster, now)));
+                    cluster -> {
+ cluster.refresh(snapshots);
+ families.forEach((family, samples) -> ClusterFamilies.collect(family, samples, cluster, now));
+});
         }
         return new MetricSnapshots(families.values().stream()
                 .map(FamilySamples::snapshot)

@@ -88,6 +88,10 @@ public final class BondRules implements Rules {
         nextSettled = settled.nextSettled(view, now);
     }
 
+    /** Connectivity depends on links, which do not change in a steady cluster. */
+    @Override
+    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {}
+
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         BondShape shape = new BondShape(view, times, astrayBefore, now);

@@ -97,6 +97,10 @@ public final class LeaderRules implements Rules {
         leaderless.read(view, reading);
     }
 
+    /** Leadership depends on roles, which do not change in a steady cluster. */
+    @Override
+    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {}
+
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         List<MemberView> leaders = view.leaders(now);

@@ -142,10 +142,14 @@ public final class MemberRules implements Rules {
 
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
-        for (MemberView member : view.members()) {
+        view.members().forEach(member -> assessScrape(now, view, member, findings));
+    }
+
+    @Override
+    public void assessScrape(Instant now, ClusterView view, MemberView member, Findings findings) {
             crashLoop.assess(now, member, findings);
             if (!member.hasPage()) {
-                continue; // Known from its log only: there is no page that could fail.
+                return; // Known from its log only: there is no page that could fail.
             }
             DownPart.assess(now, plan, member, findings);
             ConnectionRules.assess(now, plan, member, findings);
@@ -155,7 +159,6 @@ public final class MemberRules implements Rules {
             if (member.inCommittee()) {
                 assessHung(now, member, findings);
             }
-        }
     }
 
     private void assessBooting(Instant now, MemberView member, Findings findings) {

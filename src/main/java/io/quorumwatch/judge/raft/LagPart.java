@@ -135,8 +135,12 @@ final class LagPart implements RaftRules.Part {
 
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
+        view.committee().forEach(member -> assessScrape(now, view, member, findings));
+    }
+
+    @Override
+    public void assessScrape(Instant now, ClusterView view, MemberView member, Findings findings) {
         MemberView leader = view.singleLeader(now);
-        for (MemberView member : view.committee()) {
             Lag lag = lags.get(member.name());
             Supplier<Map<String, Object>> evidence = () -> evidence(member, leader, lag);
             UnknownReason why = unknown(now, member, leader);
@@ -147,7 +151,6 @@ final class LagPart implements RaftRules.Part {
             } else {
                 findings.reportFalse(MEMBER_LAGGING, member.name(), evidence);
             }
-        }
     }
 
     private static @Nullable UnknownReason unknown(Instant now, MemberView member, @Nullable MemberView leader) {

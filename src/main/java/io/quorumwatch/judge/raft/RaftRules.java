@@ -46,6 +46,10 @@ public final class RaftRules implements Rules {
 
         void assess(Instant now, ClusterView view, Findings findings);
 
+        default void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+            assess(now, view, findings);
+        }
+
         default Instant nextDeadline(Instant now) {
             return Instant.MAX;
         }
@@ -86,6 +90,9 @@ public final class RaftRules implements Rules {
             part.read(view, member, reading);
         }
     }
+
+    @Override
+    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {if (scraped.inCommittee()) { parts.forEach(part -> part.assessScrape(now, view, scraped, findings)); }}
 
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {

@@ -75,12 +75,20 @@ final class ServingRules implements RaftRules.Part {
 
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
-        Timing timing = view.plan().timing(APPLY_STALLED);
-        if (timing != null) {
-            view.committee().forEach(member -> assessApply(now, member, findings));
+        assess(now, view, view.committee(), findings);
+    }
+
+    @Override
+    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+        assess(now, view, List.of(scraped), findings);
+    }
+
+    private void assess(Instant now, ClusterView view, List<MemberView> members, Findings findings) {
+        if (view.plan().timing(APPLY_STALLED) != null) {
+            members.forEach(member -> assessApply(now, member, findings));
         }
         if (view.plan().timing(MEMBER_NOT_SERVING) != null) {
-            view.committee().forEach(member -> assessMember(now, view, member, findings));
+            members.forEach(member -> assessMember(now, view, member, findings));
         }
         if (view.plan().timing(NO_SERVING_MEMBER) != null) {
             assessCluster(now, view, findings);

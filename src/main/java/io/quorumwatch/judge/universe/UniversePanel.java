@@ -1,5 +1,6 @@
 package io.quorumwatch.judge.universe;
 
+import io.quorumwatch.state.TableChange;
 import static io.quorumwatch.catalogue.Condition.UNIVERSE_INCIDENT;
 
 import io.quorumwatch.bus.AgentDoubt;
@@ -84,6 +85,16 @@ public final class UniversePanel {
     /** The clusters that are judged, sorted; none where each is alone. */
     public List<String> clusters() {
         return List.copyOf(clusters.keySet());
+    }
+
+    /** Applies another watcher's update, and returns the changes for any cluster of its universe. */
+    public List<Verdict> accept(TableChange change) {
+        if (!clusters.containsKey(change.update().watched())) {
+            return List.of();
+        }
+        List<Verdict> changes = new ArrayList<>(0);
+        change.published().forEachRemaining(verdict -> changes.addAll(hear(verdict)));
+        return changes;
     }
 
     /** Takes in what another judge says and returns what that changes, for whichever clusters of the universe. */

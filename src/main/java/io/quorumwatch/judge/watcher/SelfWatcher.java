@@ -1,5 +1,7 @@
 package io.quorumwatch.judge.watcher;
 
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Verdict;
@@ -7,6 +9,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.PollLoop;
@@ -37,7 +40,7 @@ public final class SelfWatcher extends VerticleBase {
         Timers timers = Timers.of(vertx);
         alarm = new Alarm(timers, clock, this::judge);
         heartbeat = new PollLoop(timers, clock, ConcernJudge.HEARTBEAT, () -> {
-            publish(judge.heartbeat(clock.wall()));
+            report(Kind.COMPLETE, judge.heartbeat(clock.wall()));
         });
         heartbeat.start(PollLoop.phaseOf(getClass().getSimpleName(), ConcernJudge.HEARTBEAT));
         doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, message -> {
@@ -81,16 +84,14 @@ public final class SelfWatcher extends VerticleBase {
 
     private void judge() {
         Instant now = clock.wall();
-        publish(judge.judge(now));
+        report(Kind.CHANGES, judge.judge(now));
         Instant next = judge.nextChange(now);
         if (alarm != null && !next.equals(Instant.MAX)) {
             alarm.set(next);
         }
     }
 
-    private void publish(List<Verdict> verdicts) {
-        for (Verdict verdict : verdicts) {
-            vertx.eventBus().publish(Addresses.verdict(verdict.watched()), verdict);
-        }
+    private void report(Kind kind, List<Verdict> verdicts) {
+        VerdictUpdate.perCluster(kind, verdicts).forEach(LocalChannel.UPDATES.publisher(vertx.eventBus()));
     }
 }

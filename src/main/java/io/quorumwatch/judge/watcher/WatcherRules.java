@@ -41,6 +41,10 @@ public final class WatcherRules implements Rules {
         return Concern.WATCHER;
     }
 
+    /** Every scrape succeeds in a steady cluster. */
+    @Override
+    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {}
+
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         int unseen = 0;

@@ -86,13 +86,6 @@ class ClusterLedgerTest {
     }
 
     @Test
-    void forgetsWhatWasFineAboutASubjectThatIsNotSpokenOfAnyMore() {
-        ledger.hear(ok("member-lagging", "found", Map.of()));
-        assertThat(ledger.snapshot(second(60)).verdicts()).hasSize(1);
-        assertThat(ledger.snapshot(second(61)).verdicts()).isEmpty();
-    }
-
-    @Test
     void ignoresALookThatWasUnderWayWhenItsMemberLeft() {
         ledger.configure(Committee.of(1));
         ledger.hear(Reading.of("server-3").reading());

@@ -1,5 +1,15 @@
 package io.quorumwatch.desk.health;
 
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.VerdictUpdate;
+import java.util.HashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import static io.quorumwatch.desk.health.HealthScene.START;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,14 +38,14 @@ import org.junit.jupiter.api.Test;
 
 class HealthAggregatorVertxTest {
 
-    private static final ExpectedCluster ACME =
-            new ExpectedCluster("acme", Set.of(Concern.LEADER), true, ExpectedCluster.MAXIMUM_AGE);
+    private static final WatchPlan ACME = plan("acme");
 
     private final Vertx vertx = Vertx.vertx();
     private final SetClock clock = new SetClock(START);
     private final HealthSnapshot snapshot = new HealthSnapshot(START);
+    private final ClusterSnapshots clusters = new ClusterSnapshots();
     private final HealthAggregator aggregator =
-            new HealthAggregator(new AgentIdentity("watcher-1", "1.2.3", START), snapshot, clock);
+            new HealthAggregator(new AgentIdentity("watcher-1", "1.2.3", START), snapshot, clusters, clock);
     private final BlockingQueue<HealthReport> published = new LinkedBlockingQueue<>();
 
     @BeforeEach
@@ -125,7 +135,7 @@ class HealthAggregatorVertxTest {
         say(Saying.ok());
         assertThat(expect(report -> report.status() == HealthStatus.READY).causes())
                 .isEmpty();
-        ExpectedCluster lab = new ExpectedCluster("lab", Set.of(Concern.LEADER), true, ExpectedCluster.MAXIMUM_AGE);
+        WatchPlan lab = plan("lab");
         await(aggregator.watch(List.of(lab)));
         HealthReport changed = expect(report -> report.components().containsKey("lab/leader"));
         assertThat(changed.components()).containsOnlyKeys("agent/loop", "lab/leader");
@@ -133,7 +143,7 @@ class HealthAggregatorVertxTest {
 
     @Test
     void refusesAClusterThatIsCalledLikeTheAgent() {
-        ExpectedCluster agent = new ExpectedCluster("agent", Set.of(), true, ExpectedCluster.MAXIMUM_AGE);
+        WatchPlan agent = plan("agent");
         assertThatThrownBy(() -> await(aggregator.watch(List.of(agent)))).isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -152,8 +162,76 @@ class HealthAggregatorVertxTest {
         assertThat(published.size()).isLessThan(1000);
     }
 
+    @Test
+    void keepsTheStateOfClustersThatStayAndDropsTheOthers() throws Exception {
+        await(aggregator.watch(List.of(Committee.of(3), plan("lab"))));
+        LocalChannel.states("acme").publisher(vertx.eventBus())
+                .accept(ClusterState.initial(Committee.of(3)).with(Committee.look(3, 1, START).reading()));
+
+        await(aggregator.watch(List.of(Committee.of(1))));
+
+        assertThat(clusters.all()).containsOnlyKeys("acme");
+        assertThat(clusters.cluster("acme").leaders()).containsExactly("server-1");
+        assertThat(clusters.cluster("acme").members()).containsOnlyKeys("aggregator", "server-1");
+    }
+
+    @Test
+    void subscribersGetEachChangeAndHeartbeatOnceAndInOrder() throws Exception {
+        BlockingQueue<Message<Verdict>> received = new LinkedBlockingQueue<>();
+        await(vertx.eventBus().<Verdict>localConsumer(Addresses.verdict("acme"), received::add).completion());
+        Verdict firing = Saying.firing(Severity.PAGE).after(VerdictState.OK).verdict(START, START);
+        Verdict foreign = Saying.ok().about("leader-churn").verdict(START, START);
+
+        vertx.eventBus().publish(Addresses.verdict("acme"), foreign);
+        report(VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, firing));
+        report(heartbeat());
+
+        for (Verdict expected : List.of(foreign, firing, firing.repeatedAt(START.plusSeconds(5)))) {
+            Message<Verdict> message = received.poll(Waiting.SECONDS, TimeUnit.SECONDS);
+            assertThat(message.body()).isEqualTo(expected);
+            assertThat(message.headers()).isEmpty();
+        }
+        assertThat(clusters.verdicts("acme").verdicts()).containsExactly(firing, foreign);
+    }
+
+    @Test
+    void aHeartbeatIsNotRepeatedWithoutASubscriber() throws Exception {
+        say(Saying.ok());
+        say(Saying.ok().about("leader-churn"));
+        await(aggregator.watch(List.of(ACME)));
+        List<String> addresses = new CopyOnWriteArrayList<>();
+        vertx.eventBus().addOutboundInterceptor(delivery -> {
+            addresses.add(delivery.message().address());
+            delivery.next();
+        });
+
+        report(heartbeat());
+        await(aggregator.watch(List.of(ACME)));
+
+        assertThat(addresses).containsOnlyOnce(Addresses.verdict("acme"));
+    }
+
+    /** A cluster whose only concern is its leader. */
+    private static WatchPlan plan(String name) {
+        Map<String, ThresholdOverride> off = new HashMap<>();
+        for (Condition condition : Condition.values()) {
+            if (condition.concern() != Concern.LEADER) {
+                off.put(condition.key(), new ThresholdOverride(false, null, null, null, null));
+            }
+        }
+        return WatchPlan.of(Committee.named(name, Committee.of(3).members()).cluster(), Set.of("committee"), off);
+    }
+
+    private static VerdictUpdate heartbeat() {
+        return new VerdictUpdate("acme", Concern.LEADER, VerdictUpdate.Kind.HEARTBEAT, START.plusSeconds(5), List.of());
+    }
+
     private void say(Saying saying) {
-        vertx.eventBus().publish(Addresses.verdict(saying.watched()), saying.verdict(clock.wall(), clock.wall()));
+        report(VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, saying.verdict(clock.wall(), clock.wall())));
+    }
+
+    private void report(VerdictUpdate update) {
+        LocalChannel.UPDATES.publisher(vertx.eventBus()).accept(update);
     }
 
     private HealthReport expect(Predicate<HealthReport> wanted) throws InterruptedException {

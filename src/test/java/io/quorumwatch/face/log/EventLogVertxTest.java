@@ -1,5 +1,6 @@
 package io.quorumwatch.face.log;
 
+import io.quorumwatch.state.LocalChannel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -13,7 +14,6 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.desk.health.Committee;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.ClusterStates;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
@@ -82,7 +82,7 @@ class EventLogVertxTest {
     private void fail(String cluster) {
         ClusterState state =
                 ClusterState.initial(Committee.named(cluster, List.of(Committee.member("a", "committee"))));
-        ClusterStates.publisher(vertx.eventBus())
+        LocalChannel.states(cluster).publisher(vertx.eventBus())
                 .accept(state.with(MemberReading.failed(
                         cluster, "a", "committee", Instant.EPOCH, Instant.EPOCH, ScrapeFailure.REFUSED, false)));
     }

@@ -1,5 +1,8 @@
 package io.quorumwatch.face.log;
 
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.VerdictUpdate;
 import static io.quorumwatch.bus.VerdictState.FIRING;
 import static io.quorumwatch.bus.VerdictState.OK;
 import static io.quorumwatch.bus.VerdictState.PENDING;
@@ -36,7 +39,8 @@ class StoryTest {
     private static final Map<Signal, Double> LEADING = Map.of(Signal.LEADS, 1.0, Signal.BONDS, 2.0);
     private static final Map<Signal, Double> FOLLOWING = Map.of(Signal.LEADS, 0.0, Signal.BONDS, 2.0);
 
-    private final VerdictStory verdicts = new VerdictStory();
+    private final VerdictLogger verdicts = new VerdictLogger();
+    private VerdictTable table = VerdictTable.EMPTY;
     private final LookStory looks = new LookStory();
     private final HealthStory health = new HealthStory();
     private ClusterState state = ClusterState.initial(
@@ -237,11 +241,17 @@ class StoryTest {
     }
 
     private List<LogEntry> say(VerdictState previous, VerdictState state, Severity severity) {
-        return verdicts.take(verdict("bond-missing", "a->b", previous, state, severity, Map.of()));
+        return log(verdict("bond-missing", "a->b", previous, state, severity, Map.of()));
+    }
+
+    private List<LogEntry> log(Verdict verdict) {
+        TableChange change = TableChange.applying(VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict), table);
+        table = change.after();
+        return verdicts.entries(change);
     }
 
     private List<LogEntry> round(int finalized) {
-        return verdicts.take(verdict(
+        return log(verdict(
                 "round-stall",
                 null,
                 OK,

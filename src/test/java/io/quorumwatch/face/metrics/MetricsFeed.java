@@ -1,5 +1,9 @@
 package io.quorumwatch.face.metrics;
 
+import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.desk.health.ClusterSnapshots;
+import io.quorumwatch.state.VerdictUpdate;
+import java.util.ArrayList;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.quorumwatch.bus.Concern;
@@ -39,8 +43,8 @@ final class MetricsFeed {
             "member-hung",
             "round-stall");
 
-    final MetricsLedger ledger = new MetricsLedger("0.1.0", "watcher-1", START);
-    private final Map<String, ClusterState> states = new HashMap<>();
+    private final ClusterSnapshots snapshots = new ClusterSnapshots();
+    final MetricsLedger ledger = new MetricsLedger("0.1.0", "watcher-1", START, snapshots);
     private Instant now = START;
 
     MetricsFeed() {
@@ -81,10 +85,18 @@ final class MetricsFeed {
     }
 
     void read(MemberReading reading) {
-        ClusterState next =
-                states.computeIfAbsent(reading.watched(), MetricsFeed::initial).with(reading);
-        states.put(reading.watched(), next);
+        ClusterState next = watched(reading.watched()).state().with(reading);
+        snapshots.accept(next, now);
         ledger.update(next);
+    }
+
+    private ClusterSnapshot watched(String name) {
+        if (snapshots.cluster(name) == null) {
+            List<WatchPlan> plans = new ArrayList<>(List.of(initial(name).plan()));
+            snapshots.all().values().forEach(known -> plans.add(known.state().plan()));
+            snapshots.watch(plans, now);
+        }
+        return snapshots.cluster(name);
     }
 
     void expect(String... members) {
@@ -150,7 +162,10 @@ final class MetricsFeed {
             VerdictState previous,
             VerdictState state,
             Map<String, Object> evidence) {
-        ledger.verdicts(List.of(verdict("acme", condition, subject, previous, state, now, evidence)));
+        VerdictUpdate update = VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict("acme", condition, subject, previous, state, now, evidence));
+        var unusedSnapshot = watched("acme");
+        var unusedChange = snapshots.accept(update, now);
+        ledger.count(update);
         return this;
     }
 

@@ -180,7 +180,7 @@ class MetricsLedgerTest {
         feed.hears("quorum-margin", OK, OK, Map.of(Figures.FAILURE_TOLERANCE, 1));
         assertThat(feed.samples("failure_tolerance")).containsExactly("failure_tolerance{watched=\"acme\"} 1");
         assertThat(feed.samples("condition_firing")).hasSize(1);
-        feed.after(ConditionLedger.VERDICTS_LAST);
+        feed.after(ClusterMeters.VERDICTS_LAST);
         assertThat(feed.samples("failure_tolerance")).isEmpty();
         assertThat(feed.samples("condition_firing")).isEmpty();
     }
@@ -222,13 +222,6 @@ class MetricsLedgerTest {
     }
 
     @Test
-    void dropsVerdictsOnSubjectsOfWhichTheJudgeSpeaksNoMore() {
-        feed.hears("member-lagging", "a", OK, OK, Map.of()).hears("member-lagging", "b", OK, FIRING, Map.of());
-        feed.after(ConditionLedger.VERDICTS_LAST).hears("member-lagging", "a", OK, OK, Map.of());
-        assertThat(feed.samples("condition_firing")).singleElement().asString().endsWith(" 0");
-    }
-
-    @Test
     void countsAChangeOfTheLeaderOnceWhileBothSeemToLeadAndWhileNobodyDoes() {
         feed.sees("a", LEADING).sees("b", FOLLOWING);
         feed.sees("b", LEADING).sees("a", FOLLOWING);
@@ -266,6 +259,7 @@ class MetricsLedgerTest {
 
     @Test
     void ignoresClustersMembersAndConditionsThatNobodyConfigured() {
+        feed.sees("a", Map.of());
         String before = feed.page(MetricsFormat.TEXT);
         feed.sees("stranger", LEADING)
                 .sees("elsewhere", "a", "committee", LEADING, Map.of())

@@ -1,5 +1,10 @@
 package io.quorumwatch.face.metrics;
 
+import io.quorumwatch.desk.health.ClusterSnapshots;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.testing.Aggregators;
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +15,6 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.state.ClusterStates;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
@@ -50,8 +54,9 @@ class MetricsPageVertxTest {
     private final PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
     private final Vertx vertx = VertxMetrics.builder(new VertxOptions().setWorkerPoolSize(1), registry)
             .build();
+    private final ClusterSnapshots snapshots = new ClusterSnapshots();
     private final MetricsBinder binder = new MetricsBinder(
-            new MetricsLedger("0.1.0", "watcher-1", MetricsFeed.START),
+            new MetricsLedger("0.1.0", "watcher-1", MetricsFeed.START, snapshots),
             List.of(MetricsFeed.cluster("acme", "a", "b")),
             registry,
             new AgentClock() {
@@ -167,7 +172,7 @@ class MetricsPageVertxTest {
     @Test
     void keepsTwoAgentsWithOneRegistryApart() throws TimeoutException {
         MetricsBinder second = new MetricsBinder(
-                new MetricsLedger("0.1.0", "watcher-2", MetricsFeed.START), List.of(), registry, new SystemClock());
+                new MetricsLedger("0.1.0", "watcher-2", MetricsFeed.START, snapshots), List.of(), registry, new SystemClock());
         assertThat(within(vertx.deployVerticle(second))).isNotNull();
 
         assertThat(registry.scrape()).contains("watcher-1").doesNotContain("watcher-2");
@@ -224,9 +229,7 @@ class MetricsPageVertxTest {
         assertThat(within(binder.watch(List.of(MetricsFeed.cluster("other", "z")))))
                 .isNull();
         publish(reading(Map.of(Signal.LEADS, 1.0)));
-        vertx.eventBus()
-                .publish(
-                        Addresses.verdict("other"),
+        Aggregators.publishChange(vertx, new HashMap<>(),
                         MetricsFeed.verdict(
                                 "other",
                                 "leader-multiple",
@@ -295,8 +298,10 @@ class MetricsPageVertxTest {
     }
 
     private void publish(MemberReading reading) {
-        ClusterStates.publisher(vertx.eventBus())
-                .accept(MetricsFeed.initial("acme").with(reading));
+        ClusterState state = MetricsFeed.initial("acme").with(reading);
+        snapshots.watch(List.of(state.plan()), MetricsFeed.START);
+        snapshots.accept(state, MetricsFeed.START);
+        LocalChannel.states("acme").publisher(vertx.eventBus()).accept(state);
     }
 
     private static MemberReading reading(Map<Signal, Double> signals) {

@@ -1,5 +1,8 @@
 package io.quorumwatch.face.web;
 
+import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.testing.Aggregators;
+import java.util.HashMap;
 import static io.quorumwatch.face.web.Site.START;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,6 +49,7 @@ class IncidentRoutesVertxTest {
 
     private static final String PATH = "/api/v1/incidents";
 
+    private final Map<String, VerdictTable> tables = new HashMap<>();
     private final BlockingQueue<Incident> published = new LinkedBlockingQueue<>();
     private Site site;
 
@@ -72,7 +76,7 @@ class IncidentRoutesVertxTest {
 
     /** A judge says this, and the desk makes something of it. */
     private Incident says(Saying saying) throws InterruptedException {
-        site.vertx.eventBus().publish(Addresses.verdict("acme"), saying.verdict(site.clock.wall(), site.clock.wall()));
+        Aggregators.publishChange(site.vertx, tables, saying.verdict(site.clock.wall(), site.clock.wall()));
         return Objects.requireNonNull(published.poll(Waiting.SECONDS, TimeUnit.SECONDS));
     }
 

@@ -1,5 +1,7 @@
 package io.quorumwatch.judge.universe;
 
+import io.quorumwatch.desk.health.ClusterSnapshots;
+import io.quorumwatch.testing.Aggregators;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Addresses;
@@ -59,6 +61,7 @@ class UniverseWatcherVertxTest {
                 }
             });
         }
+        Aggregators.deploy(vertx, new SystemClock(), new ClusterSnapshots(), List.of(plan("acme"), plan("beta"), plan("gamma")));
         assertThat(vertx.deployVerticle(watcher)
                         .toCompletionStage()
                         .toCompletableFuture()

@@ -3,7 +3,7 @@ package io.quorumwatch.profile.etcd;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.judge.panel.JudgePanel;
+import io.quorumwatch.judge.JudgePanel;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;

@@ -1,11 +1,13 @@
 package io.quorumwatch.fleet.transport.hazelcast;
 
+import io.quorumwatch.state.TableChange;
+import java.util.Iterator;
+import java.util.List;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Origin;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.state.VerdictBatches;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
@@ -88,24 +90,29 @@ final class SubscriberRelay extends VerticleBase {
         if (body instanceof HealthReport report && address.equals(Addresses.HEALTH)) {
             unsentHealth.set(report);
         } else if (body instanceof Incident incident && address.equals(Addresses.INCIDENT)) {
-            enqueue(address, incident);
+            enqueue(address, List.of(incident).iterator());
         } else if (body instanceof JsonObject members && address.startsWith(Addresses.members(""))) {
-            enqueue(address, members);
-        } else {
-            for (Verdict verdict : VerdictBatches.contents(address, body)) {
-                if (verdict.firing() || verdict.state() != verdict.previous()) {
-                    enqueue(Addresses.verdict(verdict.watched()), verdict);
-                }
-            }
+            enqueue(address, List.of(members).iterator());
+        } else if (body instanceof TableChange change) {
+            enqueue(Addresses.verdict(change.update().watched()), change.published());
         }
     }
 
-    private void enqueue(String address, Object body) {
+    private void enqueue(String address, Iterator<?> bodies) {
         if (queue.tryAcquire()) {
-            context.runOnContext(now -> write(address, body).onComplete(written -> queue.release()));
+            context.runOnContext(now -> writeAll(address, bodies).onComplete(written -> queue.release()));
         } else {
             dropped.incrementAndGet();
         }
+    }
+
+    /** Usually there is no subscriber. The bus reports that at once, and the remaining verdicts are then not even built. */
+    private Future<Void> writeAll(String address, Iterator<?> bodies) {
+        Future<Void> last = Future.succeededFuture();
+        while (bodies.hasNext() && !last.failed()) {
+            last = vertx.eventBus().publisher(address, options()).write(bodies.next());
+        }
+        return last.otherwiseEmpty();
     }
 
     private Future<Void> flush() {

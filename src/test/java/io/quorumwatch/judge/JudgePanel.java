@@ -1,12 +1,11 @@
-package io.quorumwatch.judge.panel;
+package io.quorumwatch.judge;
 
+import io.quorumwatch.judge.panel.Concerns;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.judge.ConcernJudge;
-import io.quorumwatch.judge.HeartbeatSchedule;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
@@ -15,11 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All judges of one cluster, asked in a fixed order: the pure whole of what the verticles do one by one. */
+/** Evaluates every rule of one cluster in full at every step. Rule tests use it, and it is the oracle for incremental evaluation. */
 public final class JudgePanel {
 
     private final List<ConcernJudge> judges;
-    private final Map<ConcernJudge, HeartbeatSchedule> schedules = new HashMap<>();
     private ClusterState state;
     private Instant latest = Instant.MIN;
 
@@ -105,20 +103,5 @@ public final class JudgePanel {
     /** The cluster state after the latest reading. */
     public ClusterState state() {
         return state;
-    }
-
-    /** The verdicts of those concerns whose heartbeat is due, on the schedule of a running agent. */
-    public List<Verdict> dueHeartbeats(Instant now) {
-        // Only differences are used, so an overflow does no harm.
-        long nanos = now.toEpochMilli() * 1_000_000;
-        List<Verdict> verdicts = new ArrayList<>();
-        for (ConcernJudge judge : judges) {
-            HeartbeatSchedule schedule = schedules.computeIfAbsent(
-                    judge, key -> new HeartbeatSchedule(state.plan().watched(), judge, nanos));
-            if (schedule.takeEarly(nanos) || schedule.takeDue(nanos)) {
-                verdicts.addAll(judge.heartbeat(now));
-            }
-        }
-        return verdicts;
     }
 }

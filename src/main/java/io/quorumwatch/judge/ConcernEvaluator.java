@@ -1,0 +1,86 @@
+package io.quorumwatch.judge;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.state.VerdictUpdate.Kind;
+import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.VerdictUpdate;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Evaluates one concern of one cluster and decides what to report. Pure: a {@link ConcernWatcher} drives it from the event bus and its timers,
+ * and a replay from a recording.
+ */
+public final class ConcernEvaluator {
+
+    private final ConcernJudge judge;
+    private final Consumer<VerdictUpdate> out;
+    private final HeartbeatSchedule heartbeats;
+
+    /** Starts the heartbeats at the monotonic time {@code nanos}, and sends every update to {@code out}. */
+    public ConcernEvaluator(ConcernJudge judge, long nanos, Consumer<VerdictUpdate> out) {
+        this.judge = judge;
+        this.out = out;
+        heartbeats = new HeartbeatSchedule(judge.plan().watched(), judge, nanos);
+    }
+
+    public ConcernJudge judge() {
+        return judge;
+    }
+
+    /** Evaluates what the scrape behind this state can have changed. */
+    public void accept(ClusterState state, Instant now, long nanos) {
+        judge.read(state);
+        report(judge.judgeScrape(now), now);
+        reportNewFigures(now, nanos);
+    }
+
+    /** For a watcher that derives its own state. */
+    void accept(MemberReading reading, Instant now, long nanos) {
+        judge.read(reading);
+        evaluate(now);
+        reportNewFigures(now, nanos);
+    }
+
+    public void accept(LogEvent event, Instant now, long nanos) {
+        if (judge.hearsEvents()) {
+            judge.hear(event);
+            evaluate(now);
+            reportNewFigures(now, nanos);
+        }
+    }
+
+    /** Evaluates everything. Call it at {@link ConcernJudge#nextChange}. */
+    public void evaluate(Instant now) {
+        report(judge.judge(now), now);
+    }
+
+    /** Returns whether a heartbeat is due, and if so schedules the next one. */
+    public boolean takeHeartbeat(long nanos) {
+        return heartbeats.takeDue(nanos);
+    }
+
+    public void heartbeat(Instant now) {
+        boolean complete = judge.takeTopicsChanged();
+        send(complete ? Kind.COMPLETE : Kind.HEARTBEAT, complete ? judge.heartbeat(now) : judge.refresh(now), now);
+    }
+
+    void report(List<Verdict> changes, Instant now) {
+        if (!changes.isEmpty()) {
+            send(Kind.CHANGES, changes, now);
+        }
+    }
+
+    private void reportNewFigures(Instant now, long nanos) {
+        if (heartbeats.takeEarly(nanos)) {
+            heartbeat(now);
+        }
+    }
+
+    private void send(Kind kind, List<Verdict> verdicts, Instant now) {
+        out.accept(new VerdictUpdate(judge.plan().watched(), judge.concern(), kind, now, verdicts));
+    }
+}

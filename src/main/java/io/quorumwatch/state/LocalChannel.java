@@ -1,0 +1,86 @@
+package io.quorumwatch.state;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.MessageCodec;
+import io.vertx.core.eventbus.MessageConsumer;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.Consumer;
+
+/** A typed address of the event bus whose immutable messages never leave the JVM. */
+public final class LocalChannel<T> {
+
+    /**
+     * Watchers report to the health aggregator here. Updates of one cluster and concern arrive in order, and a heartbeat comes every 5 s.
+     * Silence for three heartbeats means that the watcher has stopped.
+     */
+    public static final LocalChannel<VerdictUpdate> UPDATES = new LocalChannel<>("quorumwatch.internal.updates");
+
+    /** The health aggregator, the only sender, publishes one message here for each update that it has applied, in order. */
+    public static final LocalChannel<TableChange> TABLES = new LocalChannel<>("quorumwatch.internal.tables");
+
+    private static final LocalCodec CODEC = new LocalCodec();
+    private static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true).setCodecName(CODEC.name());
+    private static final Set<EventBus> REGISTERED = Collections.newSetFromMap(new WeakHashMap<>());
+
+    private final String address;
+
+    private LocalChannel(String address) {
+        this.address = address;
+    }
+
+    /**
+     * The cluster state tracker, the only sender, publishes one state here for each reading, in order. Silence means that there are no
+     * readings. During a reload, a state's plan can be older or newer than the subscriber's.
+     */
+    public static LocalChannel<ClusterState> states(String cluster) {
+        return new LocalChannel<>("quorumwatch.state." + cluster);
+    }
+
+    /** Calls the subscriber with each message, on the caller's context. */
+    public MessageConsumer<T> subscribe(EventBus bus, Consumer<T> subscriber) {
+        return bus.localConsumer(address, message -> subscriber.accept(message.body()));
+    }
+
+    /** Returns a function that publishes on this channel. */
+    public Consumer<T> publisher(EventBus bus) {
+        synchronized (REGISTERED) {
+            if (REGISTERED.add(bus)) {
+                bus.registerCodec(CODEC);
+            }
+        }
+        return message -> bus.publish(address, message, LOCAL);
+    }
+
+    /** Passes messages by reference. */
+    private static final class LocalCodec implements MessageCodec<Object, Object> {
+
+        @Override
+        public void encodeToWire(Buffer buffer, Object message) {
+            throw new UnsupportedOperationException("local messages cannot be sent to another JVM");
+        }
+
+        @Override
+        public Object decodeFromWire(int position, Buffer buffer) {
+            throw new UnsupportedOperationException("local messages cannot be sent to another JVM");
+        }
+
+        @Override
+        public Object transform(Object message) {
+            return message;
+        }
+
+        @Override
+        public String name() {
+            return "quorumwatch.local";
+        }
+
+        @Override
+        public byte systemCodecID() {
+            return -1;
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.OnTopic;
+import io.quorumwatch.bus.Verdict;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** An update, and its cluster's verdict table before and after it. */
+public record TableChange(VerdictUpdate update, VerdictTable before, VerdictTable after) {
+
+    public static TableChange applying(VerdictUpdate update, VerdictTable table) {
+        return new TableChange(update, table, table.with(update));
+    }
+
+    /** What subscribers of {@link Addresses#verdict} get: the changes, and with a heartbeat every verdict of the concern. Lazy. */
+    public Iterator<Verdict> published() {
+        if (!update.isHeartbeat()) {
+            return update.verdicts().iterator();
+        }
+        return after.entries().stream()
+                .filter(entry -> entry.expiresAt() == null && entry.verdict().concern() == update.concern())
+                .map(entry -> entry.equals(previous(entry)) ? entry.verdict().repeatedAt(update.at()) : entry.verdict())
+                .iterator();
+    }
+
+    /** The entry on the same topic before the update. */
+    public @Nullable VerdictEntry previous(OnTopic topic) {
+        return before.entry(topic.condition(), topic.subject());
+    }
+
+    /** The verdicts of the update whose state, severity or reason is new, without those that only have new evidence. */
+    public List<Verdict> transitions() {
+        return update.isHeartbeat() ? update.verdicts().stream().filter(this::isTransition).toList() : update.verdicts();
+    }
+
+    private boolean isTransition(Verdict verdict) {
+        VerdictEntry known = previous(verdict);
+        return known == null
+                ? verdict.state() != verdict.previous()
+                : known.isChangedBy(verdict) || !known.verdict().reason().equals(verdict.reason());
+    }
+}
