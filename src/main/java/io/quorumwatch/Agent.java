@@ -1,27 +1,16 @@
 package io.quorumwatch;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorumwatch.assembly.AgentPulse;
-import io.quorumwatch.assembly.ConfigInForce;
-import io.quorumwatch.assembly.Deployments;
-import io.quorumwatch.assembly.Desks;
-import io.quorumwatch.assembly.FleetAssembly;
-import io.quorumwatch.assembly.HttpAssembly;
-import io.quorumwatch.assembly.Judges;
-import io.quorumwatch.assembly.Sources;
-import io.quorumwatch.assembly.WatchPlans;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.WebConfig;
-import io.quorumwatch.face.metrics.DetailCollector;
-import io.quorumwatch.face.web.Routes;
-import io.quorumwatch.face.web.WebFace;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.FleetTransports;
 import io.quorumwatch.fleet.transport.SubscriberEndpoint;
+import io.quorumwatch.metrics.DetailCollector;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.DiscoveryFailure;
 import io.quorumwatch.source.discovery.DiscoveryListener;
@@ -35,6 +24,9 @@ import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PauseWatch;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.time.Timers;
+import io.quorumwatch.watcher.Watchers;
+import io.quorumwatch.face.web.Routes;
+import io.quorumwatch.web.WebFace;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
@@ -50,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * The whole agent as one verticle: deploy it, and it watches, judges and serves until it is undeployed.
  *
  * <p>This is the one place where the order of start and stop is written down. Consumers start before producers, so that nothing is
- * said to nobody: faces and desks first, then the judges, then the log followers and the scraper. They stop in reverse. The HTTP
+ * said to nobody: faces and subscribers first, then the watchers, then the log followers and the scraper. They stop in reverse. The HTTP
  * server is the very first, so that probes learn at once that the agent lives, and is not ready yet; the paths that no probe asks for are
  * made ready last.
  */
@@ -62,8 +54,8 @@ public final class Agent extends VerticleBase {
     private static final Logger logger = LoggerFactory.getLogger(Agent.class);
 
     private final AgentClock clock;
-    private final Desks desks;
-    private final Judges judges;
+    private final Subscribers subscribers;
+    private final Watchers watchers;
     private final AgentPulse pulse;
     private final HttpAssembly http;
     private final WebFace face;
@@ -128,12 +120,12 @@ public final class Agent extends VerticleBase {
         host = config.http().host();
         atStart = config.withClusters(List.of());
         WatchPlans plans = new WatchPlans(profiles);
-        judges = new Judges(clock);
-        desks = new Desks(config, plans, registry, judges.self(), transport, clock);
-        pulse = new AgentPulse(clock, this::logs, desks.health(), desks.metrics());
+        watchers = new Watchers(clock);
+        subscribers = new Subscribers(config, plans, registry, watchers.self(), transport, clock);
+        pulse = new AgentPulse(clock, this::logs, subscribers.health(), subscribers.metrics());
         sources = new Sources(profiles, config.agent().journalDirectory(), () -> vertx.eventBus(), pulse, clock);
-        desks.metrics().include(new DetailCollector(sources.details()));
-        inForce = new ConfigInForce(config, plans, desks, judges, sources, pulse);
+        subscribers.metrics().include(new DetailCollector(sources.details()));
+        inForce = new ConfigInForce(config, plans, subscribers, watchers, sources, pulse);
         discovery = new MemberDiscovery(
                 cluster -> MemberTerms.of(profiles.profile(cluster).terms()),
                 new Finds(),
@@ -141,8 +133,8 @@ public final class Agent extends VerticleBase {
                 clock);
         fleet = transport == null
                 ? null
-                : new FleetAssembly(transport, profiles, desks, sources, inForce, discovery, clock);
-        http = new HttpAssembly(config, web, routes, desks, sources, fleet == null ? null : fleet.sources(), clock);
+                : new FleetAssembly(transport, profiles, subscribers, sources, inForce, discovery, clock);
+        http = new HttpAssembly(config, web, List.copyOf(routes), subscribers, sources, fleet == null ? null : fleet.sources(), clock);
         face = http.face();
     }
 
@@ -151,17 +143,17 @@ public final class Agent extends VerticleBase {
         BusCodec.registerAll(vertx.eventBus());
         started = ifServing(() -> parts.start(face))
                 .compose(done -> parts.start(new SubscriberEndpoint(atStart, this::health)))
-                .compose(done -> parts.startInOrder(desks.verticles()))
-                .compose(done -> desks.resume())
+                .compose(done -> parts.startInOrder(subscribers.verticles()))
+                .compose(done -> subscribers.resume())
                 .compose(done -> parts.start(discovery))
                 .compose(done -> discovery.watch(inForce.asked()))
                 .compose(inForce::expect)
-                .compose(done -> parts.startTogether(judges.verticles()))
+                .compose(done -> parts.startTogether(watchers.verticles()))
                 .compose(done -> parts.start(pulse))
                 .compose(done -> parts.start(
                         new PauseWatch(clock, doubt -> vertx.eventBus().publish(Addresses.DOUBT, doubt))))
                 .compose(done -> parts.startInOrder(sources.verticles()))
-                .compose(done -> inForce.begin(desks.remembered()))
+                .compose(done -> inForce.begin(subscribers.remembered()))
                 .compose(done -> parts.startTogether(http.services()))
                 .compose(done -> fleet == null ? Future.succeededFuture() : fleet.start(context, parts))
                 .compose(done -> ifServing(face::prepare))
@@ -189,7 +181,7 @@ public final class Agent extends VerticleBase {
 
     /** What {@code /health} shows at present. May be called from any thread. */
     public HealthReport health() {
-        return desks.snapshot().report();
+        return subscribers.snapshot().report();
     }
 
     private LogTally.Sum logs() {
@@ -198,7 +190,7 @@ public final class Agent extends VerticleBase {
 
     /** What is wrong at present, the loudest first. May be called from any thread. */
     public List<Incident> openIncidents() {
-        return desks.board().picture().open();
+        return subscribers.board().picture().open();
     }
 
     /**
@@ -227,7 +219,7 @@ public final class Agent extends VerticleBase {
                             return apply(next);
                         })
                         .onSuccess(scraped -> {
-                            desks.reloads().applied();
+                            subscribers.reloads().applied();
                             logger.atInfo()
                                     .addKeyValue("clusters", next.clusters().size())
                                     .log("config_reloaded");
@@ -236,10 +228,10 @@ public final class Agent extends VerticleBase {
 
     private Future<Void> apply(AgentConfig next) {
         if (fleet != null) {
-            return desks.tell(next.notification()).compose(changed -> fleet.reload(next));
+            return subscribers.tell(next.notification()).compose(changed -> fleet.reload(next));
         }
         inForce.ask(next);
-        return desks.tell(next.notification())
+        return subscribers.tell(next.notification())
                 .compose(changed -> discovery.watch(next))
                 .compose(found -> inForce.isAsked(next) ? inForce.apply(found) : inForce.applied());
     }
@@ -283,7 +275,7 @@ public final class Agent extends VerticleBase {
 
     /** Says that a new configuration was refused; everything goes on as it was. May be called from any thread. */
     public void refuseReload(String why) {
-        context.runOnContext(now -> desks.reloads().refused(why));
+        context.runOnContext(now -> subscribers.reloads().refused(why));
         logger.atError().addKeyValue("error", why).log("config_reload_failed");
     }
 

@@ -2,7 +2,7 @@ package io.quorumwatch;
 
 import io.quorumwatch.cli.Cli;
 import io.quorumwatch.cli.console.Console;
-import io.quorumwatch.face.log.Logging;
+import io.quorumwatch.log.Logging;
 import java.util.Locale;
 
 /** The program. */

@@ -38,7 +38,7 @@ class ArchitectureTest {
                 .dependOnClassesThat(resideInAPackage("io.quorumwatch..")
                         .and(com.tngtech.archunit.base.DescribedPredicate.not(
                                 com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage(allowed))))
-                .because("the data go one way, from source to face, and nothing knows what is to its right")
+                .because("the data go one way, from the sources to the outputs, and nothing knows what is to its right")
                 .check(CLASSES);
     }
 
@@ -48,7 +48,7 @@ class ArchitectureTest {
 
     /** What hears and speaks on the bus, and does nothing else. */
     private static final String SHELLS = ".*\\.(ConcernWatcher|UniverseWatcher|SelfWatcher|WatchedCluster"
-            + "|HealthAggregator|VerdictAddresses|ReportRequests|IncidentTracker|TrackedClusters?|Journal)(\\$.*)?";
+            + "|HealthAggregator|VerdictAddresses|ReportRequests|IncidentTracker|TrackedClusters?|Journal|HistoryRecorder)(\\$.*)?";
 
     @Test
     void theBusKnowsNothingSoThatSubscribersNeedNothingElse() {
@@ -72,43 +72,34 @@ class ArchitectureTest {
                 "bus",
                 "catalogue",
                 "config",
-                "desk.diagnosis",
-                "desk.evidence",
+                "desk",
+                "incident.diagnosis",
                 "judge",
                 "source",
                 "state",
                 "time");
-        onlyKnows("fleet", "bus", "catalogue", "config", "desk", "source", "state", "time", "disk");
+        onlyKnows("fleet", "bus", "catalogue", "config", "health", "incident.journal", "source", "state", "time", "disk");
         onlyKnows("maintenance", "config", "disk", "fleet.transport", "health.restart", "state", "time");
-        onlyKnows("notify", "bus", "catalogue", "client", "config", "desk.health", "desk.journal", "disk", "time");
+        onlyKnows("notify", "bus", "catalogue", "client", "config", "health", "incident.journal", "disk", "time");
         onlyKnows("state", "bus", "catalogue", "config", "time");
         onlyKnows("judge", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("desk", "state", "bus", "catalogue", "config", "disk", "time");
-        onlyKnows(
-                "face",
-                "state",
-                "bus",
-                "catalogue",
-                "config",
-                "time",
-                "desk",
-                "health",
-                "incident",
-                "client",
-                "fleet",
-                "maintenance");
-        onlyKnows("health", "state", "bus", "catalogue", "config", "time", "desk.health");
-        onlyKnows("incident", "state", "bus", "catalogue", "config", "time", "desk", "health");
+        onlyKnows("watcher", "judge", "profile.concern", "state", "bus", "catalogue", "config", "time");
+        onlyKnows("health", "desk.evidence", "state", "bus", "catalogue", "config", "disk", "time");
+        onlyKnows("incident", "desk", "health", "state", "bus", "catalogue", "config", "disk", "time");
+        onlyKnows("log", "health", "state", "bus", "catalogue", "config", "time");
+        onlyKnows("metrics", "fleet", "health", "state", "bus", "catalogue", "config", "time");
+        onlyKnows("web", "generate", "fleet", "maintenance", "incident", "health", "state", "source.logs", "bus", "catalogue", "client", "config", "time");
+        onlyKnows("face", "metrics", "web");
     }
 
     @Test
     void onlyTheAgentAndTheCommandsKnowHowItIsPutTogether() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.quorumwatch", in("assembly"), in("cli"))
+                .resideOutsideOfPackages("io.quorumwatch", in("cli"))
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(in("assembly"))
+                .resideInAPackage("io.quorumwatch")
                 .because("a part that knew the whole could not be tested or used without it")
                 .check(CLASSES);
     }
@@ -117,6 +108,7 @@ class ArchitectureTest {
     void causesAreFoundByEvidenceAlone() {
         onlyKnows("desk.evidence", "state", "bus", "catalogue", "config", "time");
         onlyKnows("desk.diagnosis", "state", "bus", "catalogue", "config", "time", "desk.evidence");
+        onlyKnows("incident.diagnosis", "state", "bus", "catalogue", "config", "time", "desk");
     }
 
     @Test
@@ -160,16 +152,8 @@ class ArchitectureTest {
     }
 
     @Test
-    void facesDoNotKnowOneAnother() {
-        slices().matching("io.quorumwatch.face.(*)..")
-                .should()
-                .notDependOnEachOther()
-                .check(CLASSES);
-    }
-
-    @Test
     void whatCommandsShareKnowsNoneOfThem() {
-        onlyKnows("cli.console", "config", "face.log");
+        onlyKnows("cli.console", "config", "log");
         onlyKnows("cli.inspect", "bus", "client", "catalogue", "config", "profile", "source", "cli.console");
         noClasses()
                 .that()
@@ -191,11 +175,10 @@ class ArchitectureTest {
 
     @Test
     void concernsDoNotKnowOneAnother() {
-        slices().matching("io.quorumwatch.judge.(*)..")
+        slices().matching("io.quorumwatch.watcher.(*)..")
                 .should()
                 .notDependOnEachOther()
-                .ignoreDependency(resideInAPackage(in("judge.panel")), alwaysTrue())
-                .because("everything about a concern is in its own folder, and only the panel puts them side by side")
+                .because("everything about a concern is in its own folder, and only the watchers put them side by side")
                 .check(CLASSES);
     }
 
@@ -204,7 +187,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        in("judge"),
+                        in("judge"), "io.quorumwatch.watcher.*..", in("health"),
                         in("desk"),
                         in("incident"),
                         in("source.exposition"),
@@ -226,7 +209,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         in("source"),
                         in("profile"),
-                        in("judge"),
+                        in("judge"), "io.quorumwatch.watcher.*..", in("health"),
                         in("desk"),
                         in("incident"),
                         in("replay"),

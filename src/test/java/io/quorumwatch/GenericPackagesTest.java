@@ -28,7 +28,7 @@ class GenericPackagesTest {
 
     /** The profiles, their registry, and the demo, which simulates one system. */
     private static final Pattern SPECIFIC =
-            Pattern.compile("(profile/(" + SYSTEMS + "|BuiltInProfiles)|simulate/|cli/Demo).*");
+            Pattern.compile("(profile/(" + SYSTEMS + "|BuiltInProfiles|concern/)|simulate/|cli/Demo).*");
 
     /** Role names that are also terms of the generic API. */
     private static final Set<String> GENERIC_ROLES = Set.of("member", "learner", "chain");
@@ -72,7 +72,7 @@ class GenericPackagesTest {
             try (Stream<Path> files = Files.walk(root)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     String name = root.relativize(file).toString();
-                    if (name.matches(".*\\.java|(catalogue|desk|profile)/.*\\.yaml")
+                    if (name.matches(".*\\.java|(catalogue|profile)/.*\\.yaml")
                             && !SPECIFIC.matcher(name).matches()) {
                         found.put(name, mentions(name, Files.readString(file)));
                     }

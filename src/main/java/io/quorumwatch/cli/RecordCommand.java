@@ -1,6 +1,5 @@
 package io.quorumwatch.cli;
 
-import io.quorumwatch.assembly.Version;
 import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.DiscoveredMembers;
 import io.quorumwatch.cli.agent.StopSignal;
@@ -15,6 +14,7 @@ import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.internal.Version;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.replay.Recorder;
 import io.quorumwatch.replay.RecordingQueue;

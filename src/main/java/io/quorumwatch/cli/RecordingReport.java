@@ -8,7 +8,7 @@ import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.JsonLines;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DurationText;
-import io.quorumwatch.face.log.LogFormat;
+import io.quorumwatch.log.LogFormat;
 import io.quorumwatch.replay.RecordingQueue.Tally;
 import io.quorumwatch.time.AgentClock;
 import java.nio.file.Path;

@@ -1,8 +1,6 @@
 /**
- * Verdicts come together here: into health, into incidents, and into what must survive a restart.
- *
- * <p>The desk is the last place where time is handed in. What leaves it is an immutable snapshot or a bus message, and the faces show
- * nothing else.
+ * The released API for Java diagnoses, and the evidence that they read. It keeps this package name for compatibility; the diagnoses
+ * themselves are in {@code incident.diagnosis}.
  */
 @NullMarked
 package io.quorumwatch.desk;

@@ -1,6 +1,5 @@
 /**
- * What others see of the agent. A face reads an immutable snapshot or hears the bus; it judges nothing, and nothing imports it but the
- * program that puts all parts together.
+ * Two released types that keep their package names for compatibility.
  */
 @NullMarked
 package io.quorumwatch.face;

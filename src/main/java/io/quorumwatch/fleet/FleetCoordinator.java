@@ -1,8 +1,8 @@
 package io.quorumwatch.fleet;
 
-import io.quorumwatch.desk.journal.ClusterMemory;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.Membership;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;

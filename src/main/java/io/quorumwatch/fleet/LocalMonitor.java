@@ -1,7 +1,7 @@
 package io.quorumwatch.fleet;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.quorumwatch.fleet;
 
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

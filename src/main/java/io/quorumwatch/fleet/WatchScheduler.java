@@ -1,6 +1,6 @@
 package io.quorumwatch.fleet;
 
-import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import java.util.ArrayList;

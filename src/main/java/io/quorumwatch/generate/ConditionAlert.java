@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionText;
-import io.quorumwatch.desk.diagnosis.CauseGuide;
+import io.quorumwatch.incident.diagnosis.CauseGuide;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package io.quorumwatch.generate;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
-import io.quorumwatch.desk.diagnosis.CauseGuide;
+import io.quorumwatch.incident.diagnosis.CauseGuide;
 import io.quorumwatch.profile.Profiles;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,9 +7,9 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
-import io.quorumwatch.desk.diagnosis.Cause;
-import io.quorumwatch.desk.diagnosis.CauseFinder;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.CauseFinder;
 import java.time.Instant;
 
 /** One fault often shows as several conditions in turn. This finds out whether the next one is about to fire. */

@@ -2,7 +2,7 @@ package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Resolution;
-import io.quorumwatch.desk.blindspot.BlindSpot;
+import io.quorumwatch.health.blindspot.BlindSpot;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -1,6 +1,5 @@
 package io.quorumwatch.incident;
 
-import io.quorumwatch.state.TableChange;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
@@ -13,15 +12,16 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.desk.blindspot.BlindSpot;
-import io.quorumwatch.desk.blindspot.BlindSpots;
-import io.quorumwatch.desk.diagnosis.CauseFinder;
-import io.quorumwatch.desk.diagnosis.NotReadyCause;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.StandingVerdicts;
-import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.health.blindspot.BlindSpot;
+import io.quorumwatch.health.blindspot.BlindSpots;
 import io.quorumwatch.health.restart.RestartCaveats;
+import io.quorumwatch.incident.diagnosis.CauseFinder;
+import io.quorumwatch.incident.diagnosis.NotReadyCause;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.TableChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package io.quorumwatch.incident;
 
-import io.quorumwatch.state.LocalChannel;
-import io.quorumwatch.state.TableChange;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.desk.journal.ClusterMemory;
-import io.quorumwatch.desk.journal.Remembered;
+import io.quorumwatch.incident.journal.ClusterMemory;
+import io.quorumwatch.incident.journal.Remembered;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;

@@ -3,7 +3,7 @@ package io.quorumwatch.incident;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.UnknownReason;
-import io.quorumwatch.desk.health.Aggregate;
+import io.quorumwatch.health.Aggregate;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;

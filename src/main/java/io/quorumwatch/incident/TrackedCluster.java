@@ -1,7 +1,5 @@
 package io.quorumwatch.incident;
 
-import io.quorumwatch.state.LocalChannel;
-import io.quorumwatch.state.TableChange;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.HealthReport;
@@ -11,8 +9,10 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;

@@ -11,7 +11,7 @@ import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.desk.journal.Remembered;
+import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.notify.OpenIncidents.Change;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Timers;

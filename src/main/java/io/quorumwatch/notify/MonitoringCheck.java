@@ -2,7 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.health.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

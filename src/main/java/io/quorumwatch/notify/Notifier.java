@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
-import io.quorumwatch.desk.journal.Remembered;
+import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;

@@ -1,7 +1,7 @@
 package io.quorumwatch.replay;
 
 import io.quorumwatch.bus.HealthReport;
-import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.restart.RestartAdvice;
 import java.time.Instant;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.quorumwatch.replay;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
-import io.quorumwatch.desk.health.Aggregate;
+import io.quorumwatch.health.Aggregate;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.quorumwatch.replay;
 
-import java.util.Optional;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.LogEvent;
@@ -8,7 +7,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.OwnInstance;
 import io.quorumwatch.profile.definition.Profile;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

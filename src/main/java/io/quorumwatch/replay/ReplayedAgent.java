@@ -1,6 +1,5 @@
 package io.quorumwatch.replay;
 
-import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.HealthReport;
@@ -9,22 +8,23 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.desk.health.AgentIdentity;
-import io.quorumwatch.desk.health.Aggregation;
-import io.quorumwatch.desk.health.ClusterSnapshots;
-import io.quorumwatch.desk.health.HealthState;
-import io.quorumwatch.desk.journal.ClusterMemory;
+import io.quorumwatch.health.AgentIdentity;
+import io.quorumwatch.health.Aggregation;
+import io.quorumwatch.health.ClusterSnapshots;
+import io.quorumwatch.health.HealthState;
 import io.quorumwatch.incident.IncidentLifecycle;
 import io.quorumwatch.incident.IncidentTracker;
 import io.quorumwatch.incident.Readiness;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.judge.ConcernEvaluator;
 import io.quorumwatch.judge.ConcernJudge;
-import io.quorumwatch.judge.panel.Concerns;
-import io.quorumwatch.judge.universe.UniversePanel;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.Watchers;
+import io.quorumwatch.watcher.universe.UniversePanel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -73,7 +73,7 @@ final class ReplayedAgent {
         Cluster(WatchPlan plan) {
             state = ClusterState.initial(plan);
             incidents = new IncidentLifecycle(plan);
-            evaluators = Concerns.of(plan).stream()
+            evaluators = Watchers.rulesFor(plan).stream()
                     .map(rules -> new ConcernEvaluator(new ConcernJudge(plan, rules), nanos(), ReplayedAgent.this::aggregate))
                     .toList();
         }

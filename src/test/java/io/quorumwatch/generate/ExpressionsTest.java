@@ -2,7 +2,7 @@ package io.quorumwatch.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.face.metrics.MetricNames;
+import io.quorumwatch.metrics.MetricNames;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;

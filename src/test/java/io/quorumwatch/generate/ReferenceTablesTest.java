@@ -74,7 +74,7 @@ class ReferenceTablesTest {
     void endpointsAreCurrent() throws IOException {
         JsonNode api = new ObjectMapper()
                 .valueToTree(new Yaml()
-                        .load(Files.readString(Path.of("src/main/resources/io/quorumwatch/face/web/openapi.yaml"))));
+                        .load(Files.readString(Path.of("src/main/resources/io/quorumwatch/web/openapi.yaml"))));
         StringBuilder table = table("Endpoint", "Purpose", "Status codes");
         for (var path : api.path("paths").properties()) {
             for (var method : path.getValue().properties()) {

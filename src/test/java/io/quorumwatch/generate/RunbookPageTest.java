@@ -7,7 +7,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Explanation;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.runbook.Runbook;
-import io.quorumwatch.desk.diagnosis.CauseGuide;
+import io.quorumwatch.incident.diagnosis.CauseGuide;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.desk.health.Aggregate;
+import io.quorumwatch.health.Aggregate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

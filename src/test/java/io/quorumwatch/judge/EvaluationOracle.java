@@ -4,10 +4,10 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.judge.panel.Concerns;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.Watchers;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class EvaluationOracle {
 
     public EvaluationOracle(WatchPlan plan) {
         full = new JudgePanel(plan);
-        evaluators = Concerns.of(plan).stream()
+        evaluators = Watchers.rulesFor(plan).stream()
                 .map(rules -> new ConcernEvaluator(new ConcernJudge(plan, rules), 0, update -> table = table.with(update)))
                 .toList();
     }

@@ -1,6 +1,5 @@
 package io.quorumwatch.judge;
 
-import io.quorumwatch.judge.panel.Concerns;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -8,6 +7,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.Watchers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ public final class JudgePanel {
 
     public JudgePanel(WatchPlan plan) {
         state = ClusterState.initial(plan);
-        judges = Concerns.of(plan).stream()
+        judges = Watchers.rulesFor(plan).stream()
                 .map(rules -> new ConcernJudge(plan, rules))
                 .toList();
     }

@@ -10,7 +10,6 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.judge.JudgePanel;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;

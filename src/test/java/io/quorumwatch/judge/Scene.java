@@ -20,7 +20,6 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.ThresholdOverride;
-import io.quorumwatch.judge.JudgePanel;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.mosaik.BaselineRules;
 import java.net.URI;

@@ -1,13 +1,13 @@
 package io.quorumwatch.lab;
 
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.face.log.Logging;
 import io.quorumwatch.lab.etcd.Etcd;
 import io.quorumwatch.lab.score.Report;
 import io.quorumwatch.lab.score.Score;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.log.Logging;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;

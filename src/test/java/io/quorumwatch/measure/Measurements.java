@@ -1,6 +1,6 @@
 package io.quorumwatch.measure;
 
-import io.quorumwatch.face.log.Logging;
+import io.quorumwatch.log.Logging;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

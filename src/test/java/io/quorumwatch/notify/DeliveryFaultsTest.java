@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.desk.journal.Untold;
+import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import java.util.HashMap;

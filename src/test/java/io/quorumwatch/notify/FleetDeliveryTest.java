@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.desk.journal.Remembered;
-import io.quorumwatch.desk.journal.Untold;
+import io.quorumwatch.incident.journal.Remembered;
+import io.quorumwatch.incident.journal.Untold;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.desk.health.ClusterLedger;
+import io.quorumwatch.health.ClusterLedger;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.testing.Looks;

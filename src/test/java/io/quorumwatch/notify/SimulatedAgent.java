@@ -1,7 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.desk.journal.Remembered;
+import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.notify.DeliveryStore.Content;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.time.Instants;

@@ -1,16 +1,16 @@
 package io.quorumwatch.replay;
 
-import io.quorumwatch.judge.EvaluationOracle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.desk.health.ClusterLedger;
-import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.health.ClusterLedger;
+import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartCaveats;
+import io.quorumwatch.judge.EvaluationOracle;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;

@@ -1,17 +1,17 @@
 package io.quorumwatch.replay;
 
-import io.quorumwatch.desk.health.ClusterSnapshots;
-import io.quorumwatch.assembly.Judges;
+import io.quorumwatch.watcher.Watchers;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.desk.health.AgentIdentity;
-import io.quorumwatch.desk.health.ExpectedCluster;
-import io.quorumwatch.desk.health.HealthAggregator;
-import io.quorumwatch.desk.health.HealthSnapshot;
+import io.quorumwatch.health.AgentIdentity;
+import io.quorumwatch.health.ClusterSnapshots;
+import io.quorumwatch.health.ExpectedCluster;
+import io.quorumwatch.health.HealthAggregator;
+import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.incident.IncidentTracker;
 import io.quorumwatch.testing.Waiting;
@@ -73,11 +73,11 @@ final class LiveEvaluation implements AutoCloseable {
     }
 
     private void start() throws Exception {
-        Judges judges = new Judges(time);
+        Watchers watchers = new Watchers(time);
         HealthAggregator health = new HealthAggregator(new AgentIdentity("test", "", time.wall()), snapshot, new ClusterSnapshots(), time);
         IncidentTracker incidents = new IncidentTracker(new IncidentBoard(), snapshot::report, memory -> {}, time);
         List<Deployable> verticles = new ArrayList<>(List.of(health, incidents));
-        verticles.addAll(judges.verticles());
+        verticles.addAll(watchers.verticles());
         for (Deployable deployable : verticles) {
             VerticleBase verticle = (VerticleBase) deployable;
             verticle.init(withVirtualTimers(), context);
@@ -93,7 +93,7 @@ final class LiveEvaluation implements AutoCloseable {
             bus.<HealthReport>localConsumer(
                     Addresses.HEALTH, message -> results.health().add(HealthChange.of(message.body(), plan.watched())));
             List<WatchPlan> plans = List.of(plan);
-            return Future.all(health.watch(plans), incidents.watch(plans), judges.watch(plans));
+            return Future.all(health.watch(plans), incidents.watch(plans), watchers.watch(plans));
         });
     }
 

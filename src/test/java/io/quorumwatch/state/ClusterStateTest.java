@@ -6,7 +6,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.desk.health.Committee;
+import io.quorumwatch.health.Committee;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

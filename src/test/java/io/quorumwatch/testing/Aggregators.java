@@ -2,10 +2,10 @@ package io.quorumwatch.testing;
 
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.desk.health.AgentIdentity;
-import io.quorumwatch.desk.health.ClusterSnapshots;
-import io.quorumwatch.desk.health.HealthAggregator;
-import io.quorumwatch.desk.health.HealthSnapshot;
+import io.quorumwatch.health.AgentIdentity;
+import io.quorumwatch.health.ClusterSnapshots;
+import io.quorumwatch.health.HealthAggregator;
+import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictTable;

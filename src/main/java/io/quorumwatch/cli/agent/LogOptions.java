@@ -1,8 +1,8 @@
 package io.quorumwatch.cli.agent;
 
 import io.quorumwatch.cli.console.CommandFailure;
-import io.quorumwatch.face.log.LogFormat;
-import io.quorumwatch.face.log.Logging;
+import io.quorumwatch.log.LogFormat;
+import io.quorumwatch.log.Logging;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.quorumwatch.cli.check;
 
-import io.quorumwatch.assembly.HeapRoom;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.HeapRoom;
 import io.quorumwatch.profile.Profiles;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.quorumwatch.cli.check;
 
-import io.quorumwatch.assembly.Version;
 import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.CommandVertx;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.Version;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;

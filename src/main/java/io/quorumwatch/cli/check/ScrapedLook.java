@@ -15,7 +15,7 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.UserProfile;
-import io.quorumwatch.desk.blindspot.PeerSignals;
+import io.quorumwatch.health.blindspot.PeerSignals;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.time.SystemClock;

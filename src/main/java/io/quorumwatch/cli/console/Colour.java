@@ -1,6 +1,6 @@
 package io.quorumwatch.cli.console;
 
-import io.quorumwatch.face.log.LogFormat;
+import io.quorumwatch.log.LogFormat;
 import java.util.Locale;
 
 /** Colours words on a terminal, and leaves them alone elsewhere or when {@code NO_COLOR} is set. */

@@ -46,27 +46,27 @@ public record Hypothesis(
             boolean ended,
             boolean inNetwork) {
 
-        static final Reach ALL = new Reach(null, null, null, false);
-        static final Reach NETWORK = new Reach(null, null, null, false, false, true);
+        public static final Reach ALL = new Reach(null, null, null, false);
+        public static final Reach NETWORK = new Reach(null, null, null, false, false, true);
 
         public Reach(
                 @Nullable Instant from, @Nullable Instant happenedAt, @Nullable Instant overAt, boolean tentative) {
             this(from, happenedAt, overAt, tentative, false, false);
         }
 
-        Reach endedIf(boolean repaired) {
+        public Reach endedIf(boolean repaired) {
             return new Reach(from, happenedAt, overAt, tentative, repaired, inNetwork);
         }
 
         /** This reach for a fault that comes and goes: between two interruptions, it causes nothing new. */
-        Reach during(Episodes episodes) {
+        public Reach during(Episodes episodes) {
             Instant quietSince = episodes.endedAt();
             Instant end = quietSince == null ? null : quietSince.plus(CaseFile.SETTLES);
             return new Reach(from, happenedAt, end, tentative, ended, inNetwork);
         }
 
         /** Whether it can have produced a symptom that began at this time. */
-        boolean covers(Instant began) {
+        public boolean covers(Instant began) {
             return (from == null || !began.isBefore(from)) && (overAt == null || began.isBefore(overAt));
         }
     }
@@ -88,12 +88,12 @@ public record Hypothesis(
     }
 
     /** Whether something that it needs is known not to be so. */
-    boolean isNotSo() {
+    public boolean isNotSo() {
         return anyIs(Truth.FALSE, required);
     }
 
     /** Whether something is known to be true that cannot be when it is the cause. */
-    boolean ruledOut() {
+    public boolean ruledOut() {
         return anyIs(Truth.TRUE, excluding);
     }
 

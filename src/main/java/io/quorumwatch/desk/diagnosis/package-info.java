@@ -1,9 +1,5 @@
 /**
- * From evidence to ranked causes, each with the facts for and against it and a next step. Pure.
- *
- * <p>Each {@link io.quorumwatch.desk.diagnosis.Diagnosis} derives hypotheses from the evidence. The profile's
- * {@link io.quorumwatch.catalogue.runbook.Runbook} says which conditions a cause explains and what to do about it.
- * {@link io.quorumwatch.desk.diagnosis.CauseFinder} ranks the causes and keeps the root cause through the recovery.
+ * The interface that a profile's Java diagnoses implement, and what they return.
  */
 @NullMarked
 package io.quorumwatch.desk.diagnosis;

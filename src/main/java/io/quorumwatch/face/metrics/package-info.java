@@ -1,11 +1,5 @@
 /**
- * Exports the agent's metrics through a Micrometer {@code PrometheusMeterRegistry}.
- *
- * <p>{@link io.quorumwatch.face.metrics.MetricNames} declares every family. {@link io.quorumwatch.face.metrics.MetricsBinder} subscribes
- * to the event bus and updates {@link io.quorumwatch.face.metrics.MetricsLedger}, which the registry reads through a collector. The
- * collector builds a snapshot for each scrape, so the series of a removed member or cluster disappear with it.
- *
- * <p>To add a family, declare it in {@code MetricNames} and map it to its samples in {@code ClusterFamilies}.
+ * Creates the registry and the Vert.x instance that an embedded agent needs.
  */
 @NullMarked
 package io.quorumwatch.face.metrics;

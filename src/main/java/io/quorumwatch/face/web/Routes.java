@@ -1,21 +1,20 @@
 package io.quorumwatch.face.web;
 
+import io.quorumwatch.web.RouteSet;
 import io.vertx.core.Handler;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
-/** Some paths and who answers them. */
+/** HTTP routes that a host application mounts beside the agent's own. */
 @FunctionalInterface
-public interface Routes {
+public interface Routes extends RouteSet {
 
-    /** Adds the paths to the router. Called once, when the face starts. */
+    /** Adds the paths to the router. Called once, when the HTTP server starts. */
+    @Override
     void mount(Router router);
 
-    /** Adds a path that can be read: {@code GET} and {@code HEAD}; every other method is refused. */
+    /** Adds a path for {@code GET} and {@code HEAD}, and rejects every other method. */
     static void read(Router router, String path, Handler<RoutingContext> answering) {
-        router.route(path).method(HttpMethod.GET).method(HttpMethod.HEAD).handler(answering);
-        router.route(path)
-                .handler(request -> Answer.methodNotAllowed("GET, HEAD").to(request.request()));
+        RouteSet.read(router, path, answering);
     }
 }

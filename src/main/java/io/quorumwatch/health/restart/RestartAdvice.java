@@ -2,7 +2,7 @@ package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.Word;
-import io.quorumwatch.desk.health.ClusterSnapshot;
+import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.RestartPolicy;
-import io.quorumwatch.desk.health.MemberState;
+import io.quorumwatch.health.MemberState;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;

@@ -4,7 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ClusterTerms;
-import io.quorumwatch.desk.health.MemberState;
+import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;

@@ -1,7 +1,7 @@
 package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.desk.health.MemberState;
+import io.quorumwatch.health.MemberState;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;

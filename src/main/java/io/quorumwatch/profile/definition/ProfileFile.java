@@ -7,7 +7,7 @@ import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
-import io.quorumwatch.desk.diagnosis.Diagnoses;
+import io.quorumwatch.incident.diagnosis.Diagnoses;
 import io.quorumwatch.source.scrape.PageFormat;
 import java.time.Duration;
 import java.util.Arrays;

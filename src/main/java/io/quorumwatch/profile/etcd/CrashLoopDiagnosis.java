@@ -4,7 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.desk.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;

@@ -2,7 +2,6 @@ package io.quorumwatch.profile.etcd;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.desk.diagnosis.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -11,6 +10,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;

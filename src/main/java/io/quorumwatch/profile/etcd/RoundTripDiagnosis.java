@@ -2,7 +2,7 @@ package io.quorumwatch.profile.etcd;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.desk.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.evidence.CaseFile;

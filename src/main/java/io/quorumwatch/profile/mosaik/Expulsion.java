@@ -3,11 +3,11 @@ package io.quorumwatch.profile.mosaik;
 import static io.quorumwatch.desk.evidence.Fact.time;
 
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.desk.diagnosis.ProcessFacts;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

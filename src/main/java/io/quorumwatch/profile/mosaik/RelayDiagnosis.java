@@ -6,12 +6,12 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
-import io.quorumwatch.desk.diagnosis.ProcessFacts;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import java.time.Instant;
 import java.util.List;
 

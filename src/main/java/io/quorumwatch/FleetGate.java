@@ -1,0 +1,65 @@
+package io.quorumwatch;
+
+import io.quorumwatch.fleet.Deliveries;
+import io.quorumwatch.fleet.FleetCoordinator;
+import io.quorumwatch.fleet.FleetView;
+import io.quorumwatch.notify.DeliveryGate;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the notifier send only what no other agent has delivered. */
+record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
+
+    @Override
+    public boolean handles(String cluster) {
+        return fleet.deliveries(cluster) != null;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return fleet.mayNotify();
+    }
+
+    @Override
+    public boolean isAlone() {
+        return fleet.view().agents().size() <= 1;
+    }
+
+    @Override
+    public boolean isFirst() {
+        FleetView view = fleet.view();
+        return view.agents().isEmpty() || view.agents().get(0).name().equals(view.self());
+    }
+
+    @Override
+    public @Nullable String missingAgents() {
+        return fleet.view().problem();
+    }
+
+    @Override
+    public Duration standbyDelay(String cluster) {
+        Deliveries deliveries = fleet.deliveries(cluster);
+        return deliveries == null ? Duration.ZERO : deliveries.standbyDelay();
+    }
+
+    @Override
+    public boolean isDelivered(String cluster, String key, Instant change) {
+        Deliveries deliveries = fleet.deliveries(cluster);
+        return deliveries != null && deliveries.isDelivered(key, change);
+    }
+
+    @Override
+    public Instant lastDelivery(String cluster, String key) {
+        Deliveries deliveries = fleet.deliveries(cluster);
+        return deliveries == null ? Instant.MIN : deliveries.lastDelivery(key);
+    }
+
+    @Override
+    public void delivered(String cluster, String key, Instant change) {
+        Deliveries deliveries = fleet.deliveries(cluster);
+        if (deliveries != null) {
+            deliveries.delivered(key, change);
+        }
+    }
+}

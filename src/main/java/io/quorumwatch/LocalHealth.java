@@ -1,0 +1,33 @@
+package io.quorumwatch;
+
+import io.quorumwatch.health.ClusterSnapshots;
+import io.quorumwatch.health.HealthSnapshot;
+import io.quorumwatch.incident.IncidentTracker;
+import io.quorumwatch.incident.Readiness;
+import io.quorumwatch.notify.AgentHealth;
+import io.quorumwatch.notify.MonitoringCheck;
+import io.quorumwatch.time.AgentClock;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the notifier the state of the rest of the agent. */
+record LocalHealth(
+        HealthSnapshot health, ClusterSnapshots clusters, IncidentTracker incidents, OwnPart journal, AgentClock clock)
+        implements AgentHealth {
+
+    @Override
+    public boolean serves(String cluster) {
+        return Readiness.of(health.report(), cluster).ready();
+    }
+
+    @Override
+    public @Nullable String journalError() {
+        return journal.error();
+    }
+
+    @Override
+    public boolean isMonitoring() {
+        return clusters.declared()
+                && MonitoringCheck.isRunning(
+                        health.report(), clusters.all().values(), incidents.workedAt(), clock.wall());
+    }
+}

@@ -1,0 +1,39 @@
+package io.quorumwatch;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.incident.journal.ClusterMemory;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the incident desk's output when it goes to the fleet instead of the bus and the journal. Thread-safe. */
+final class LocalIncidents {
+
+    private final Map<String, Incident> incidents = new ConcurrentHashMap<>();
+    private final Map<String, List<Verdict>> verdicts = new ConcurrentHashMap<>();
+
+    void update(Incident incident) {
+        incidents.put(incident.watched(), incident);
+    }
+
+    void update(ClusterMemory memory) {
+        verdicts.put(memory.watched(), memory.standing());
+    }
+
+    void retain(Set<String> clusters) {
+        incidents.keySet().retainAll(clusters);
+        verdicts.keySet().retainAll(clusters);
+    }
+
+    @Nullable
+    Incident incident(String cluster) {
+        return incidents.get(cluster);
+    }
+
+    List<Verdict> verdicts(String cluster) {
+        return verdicts.getOrDefault(cluster, List.of());
+    }
+}

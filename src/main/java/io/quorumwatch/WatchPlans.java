@@ -1,0 +1,76 @@
+package io.quorumwatch;
+
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.JudgedConditions;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.metrics.MeteredCluster;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.definition.Profile;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The plans of all clusters; a cluster whose configuration has not changed keeps its plan, and so its judges their memory. */
+final class WatchPlans {
+
+    private final Profiles profiles;
+    private final Map<String, Planned> known = new HashMap<>();
+
+    public WatchPlans(Profiles profiles) {
+        this.profiles = profiles;
+    }
+
+    /** The plans of exactly these clusters, in their order. */
+    List<WatchPlan> of(List<ClusterConfig> clusters) {
+        known.keySet().retainAll(clusters.stream().map(ClusterConfig::name).collect(Collectors.toSet()));
+        List<WatchPlan> plans = new ArrayList<>();
+        for (ClusterConfig cluster : clusters) {
+            plans.add(known.compute(cluster.name(), (name, before) -> planned(cluster, before))
+                    .plan());
+        }
+        return plans;
+    }
+
+    private Planned planned(ClusterConfig cluster, @Nullable Planned before) {
+        return before != null && Objects.equals(before.cluster(), cluster)
+                ? before
+                : new Planned(cluster, plan(cluster));
+    }
+
+    /**
+     * Found by the cluster's name, and compared by identity first: how a record is hashed and compared is made when that is first asked
+     * for, which takes a twentieth of a second for a whole configuration, in the middle of the start.
+     */
+    private record Planned(ClusterConfig cluster, WatchPlan plan) {}
+
+    private WatchPlan plan(ClusterConfig cluster) {
+        Profile profile = profiles.profile(cluster);
+        return WatchPlan.of(cluster, profile.voters(), profile.thresholds());
+    }
+
+    /** What the metrics must know of each cluster, and of the agent itself. */
+    List<MeteredCluster> forMetrics(List<WatchPlan> plans) {
+        Map<String, Set<ConditionSpec>> judged = JudgedConditions.enabled(plans);
+        List<MeteredCluster> watched = new ArrayList<>();
+        for (WatchPlan plan : plans) {
+            ClusterConfig cluster = plan.cluster();
+            Set<String> electoralRoles = profiles.profile(cluster).electoralRoles();
+            Set<String> keys = keys(judged.getOrDefault(cluster.name(), Set.of()));
+            watched.add(MeteredCluster.of(cluster, electoralRoles, keys));
+        }
+        WatchPlan agent = WatchPlan.ofAgent();
+        Set<String> ofAgent = keys(JudgedConditions.enabled(List.of(agent)).getOrDefault(agent.watched(), Set.of()));
+        watched.add(new MeteredCluster(agent.watched(), Set.of(), Set.of(), agent.staleAfter(), ofAgent));
+        return watched;
+    }
+
+    private static Set<String> keys(Set<ConditionSpec> conditions) {
+        return conditions.stream().map(ConditionSpec::key).collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,5 +1,0 @@
-/** Bounded history for the web UI: 24 hours of cluster status and one hour of chart values. Unobserved time stays unknown. */
-@NullMarked
-package io.quorumwatch.desk.history;
-
-import org.jspecify.annotations.NullMarked;

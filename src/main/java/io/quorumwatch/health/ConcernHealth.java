@@ -1,0 +1,166 @@
+package io.quorumwatch.health;
+
+import io.quorumwatch.bus.ComponentHealth;
+import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictEntry;
+import io.quorumwatch.time.Instants;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The health of one concern of one cluster, derived from its verdicts and from how long its watcher has been silent. */
+final class ConcernHealth implements Component {
+
+    private final Concern concern;
+    private final Pauses pauses;
+    private final Instant startupEnd;
+    private ExpectedCluster cluster;
+    private List<VerdictEntry> entries = List.of();
+    private @Nullable Instant heard;
+
+    /** What the verdicts alone give, and until when if none changes. */
+    private Standing fromVerdicts = Standing.UNHEARD;
+
+    private Instant verdictsHoldUntil = Instant.MIN;
+    private ComponentHealth health;
+    private Instant holdsUntil = Instant.MIN;
+
+    ConcernHealth(ExpectedCluster cluster, Concern concern, Pauses pauses, Instant now) {
+        this.cluster = cluster;
+        this.concern = concern;
+        this.pauses = pauses;
+        startupEnd = now.plus(cluster.maximumAge());
+        String name = cluster.name() + "/" + concern.word();
+        health = new ComponentHealth(name, HealthStatus.NOT_READY, Standing.NOT_LOOKED_YET, now, now, cluster.critical(), Map.of());
+    }
+
+    void configure(ExpectedCluster next) {
+        cluster = next;
+        health = new ComponentHealth(
+                health.name(), health.status(), health.reason(), health.since(), health.judgedAt(), next.critical(), health.details());
+        invalidate();
+    }
+
+    /** Call after a change of the {@link Pauses}. */
+    void invalidate() {
+        holdsUntil = Instant.MIN;
+        verdictsHoldUntil = Instant.MIN;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A heartbeat without verdicts keeps the table's list.
+    void accept(TableChange change) {
+        if (change.after().entries() != change.before().entries()) {
+            entries = change.after().entries(concern);
+            verdictsHoldUntil = Instant.MIN;
+        }
+        if (!entries.isEmpty() || heard != null) {
+            heard = Instants.later(Objects.requireNonNullElse(heard, Instant.MIN), change.update().at());
+            holdsUntil = Instant.MIN;
+        }
+    }
+
+    @Override
+    public String name() {
+        return health.name();
+    }
+
+    @Override
+    public boolean isDue(Instant now) {
+        return heard != null && (heard.isAfter(now) || !now.isBefore(holdsUntil));
+    }
+
+    @Override
+    public ComponentHealth health(Instant now) {
+        if (heard == null || !isDue(now)) {
+            return health;
+        }
+        if (heard.isAfter(now)) {
+            // The clock went back. Without this, silence would go unnoticed until it has caught up.
+            heard = now;
+            invalidate();
+        }
+        Instant aged = pauses.agedUntil(now);
+        if (!now.isBefore(verdictsHoldUntil)) {
+            verdictsHoldUntil = pauses.doubtEnd(now);
+            fromVerdicts = evaluate(aged);
+        }
+        Ageing silence = patience().since(pauses.shifted(heard));
+        holdsUntil = Instants.earlier(verdictsHoldUntil, silence.nextAfter(aged));
+        Standing standing = fromVerdicts.worse(Standing.silent(ofSilence(silence.at(aged)), heard));
+        boolean same = standing.status() == health.status() && Objects.equals(standing.reason(), health.reason());
+        Map<String, Object> details = standing.details().equals(health.details()) ? health.details() : standing.details();
+        health = new ComponentHealth(
+                health.name(), standing.status(), standing.reason(), same ? health.since() : now, heard, cluster.critical(), details);
+        return health;
+    }
+
+    private Standing evaluate(Instant aged) {
+        Standing worst = AvailabilityRules.firing(entries, cluster.policy())
+                .worse(blindness(aged))
+                .worse(AvailabilityRules.unproven(entries, cluster.policy(), startupEnd));
+        return worst.status() == HealthStatus.READY ? Standing.fine(figures()) : worst;
+    }
+
+    /**
+     * A condition that is evaluated for one subject but not for another is at most {@code affected}: an unreachable member has a condition of
+     * its own and must not take the cluster out. So has one that has not joined, which counts only while no other subject is evaluated.
+     */
+    private Standing blindness(Instant now) {
+        Set<String> evaluated = new HashSet<>();
+        boolean everScraped = false;
+        for (VerdictEntry entry : entries) {
+            everScraped |= entry.everKnown() || !entry.blind();
+            if (!entry.blind() && !entry.booting()) {
+                evaluated.add(entry.condition());
+            }
+        }
+        Standing worst = Standing.FINE;
+        for (VerdictEntry entry : entries) {
+            boolean elsewhere = evaluated.contains(entry.condition());
+            if (entry.blind() || (entry.booting() && !elsewhere)) {
+                Ageing.Patience patience = entry.booting() ? patience().atLeast(cluster.bootsWithin()) : patience();
+                Ageing ageing = patience.since(pauses.shifted(Objects.requireNonNull(entry.unseenSince())));
+                verdictsHoldUntil = Instants.earlier(verdictsHoldUntil, ageing.nextAfter(now));
+                boolean secondary = elsewhere || !cluster.policy().isPrimary(entry.condition());
+                HealthStatus stage = secondary ? Aggregate.atMostAffected(ageing.at(now)) : ageing.at(now);
+                boolean backfilling = entry.verdict().reason().equals(UnknownReason.BACKFILLING.word());
+                worst = worst.worse(Standing.blindTo(entry, backfilling ? HealthStatus.AFFECTED : stage));
+            }
+        }
+        return everScraped || worst.status() != HealthStatus.READY ? worst : Standing.UNHEARD;
+    }
+
+    private Ageing.Patience patience() {
+        return Ageing.Patience.of(cluster.maximumAge());
+    }
+
+    /** A silent watcher leaves availability unknown only if it evaluates a condition that affects it. */
+    private HealthStatus ofSilence(HealthStatus aged) {
+        HealthPolicy policy = cluster.policy();
+        return aged.healthy()
+                        || entries.stream()
+                                .map(VerdictEntry::condition)
+                                .anyMatch(condition -> policy.affectsAvailability(condition) || policy.isPrimary(condition))
+                ? aged
+                : HealthStatus.AFFECTED;
+    }
+
+    private Map<String, Object> figures() {
+        Map<String, Object> figures = new HashMap<>();
+        for (VerdictEntry entry : entries) {
+            if (entry.subject() == null && entry.verdict().state() != VerdictState.UNKNOWN) {
+                figures.putAll(entry.verdict().evidence());
+            }
+        }
+        return figures;
+    }
+}

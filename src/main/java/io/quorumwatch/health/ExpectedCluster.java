@@ -1,0 +1,64 @@
+package io.quorumwatch.health;
+
+import io.quorumwatch.bus.Concern;
+import io.quorumwatch.catalogue.WatchPlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Whom the aggregator expects to hear about a cluster.
+ *
+ * @param name the cluster's configured name
+ * @param concerns the concerns that are judged for it
+ * @param critical whether its components may make the aggregate worse than {@code affected}
+ * @param maximumAge how long a judge may be silent, or unable to judge, before that counts
+ * @param bootsWithin how long a committee may take to show itself before it counts like anything else that cannot be seen
+ * @param policy which conditions affect availability
+ */
+public record ExpectedCluster(
+        String name,
+        Set<Concern> concerns,
+        boolean critical,
+        Duration maximumAge,
+        Duration bootsWithin,
+        HealthPolicy policy) {
+
+    /** Three heartbeats of a judge, which come every 5 s. */
+    public static final Duration MAXIMUM_AGE = Duration.ofSeconds(15);
+
+    public ExpectedCluster {
+        concerns = Set.copyOf(concerns);
+    }
+
+    /** One with the default availability of each condition. */
+    public ExpectedCluster(
+            String name, Set<Concern> concerns, boolean critical, Duration maximumAge, Duration bootsWithin) {
+        this(name, concerns, critical, maximumAge, bootsWithin, HealthPolicy.DEFAULT);
+    }
+
+    /** One whose members boot in the usual time. */
+    public ExpectedCluster(String name, Set<Concern> concerns, boolean critical, Duration maximumAge) {
+        this(name, concerns, critical, maximumAge, WatchPlan.BOOTS_WITHIN);
+    }
+
+    /** What the aggregator expects of clusters that are watched together. */
+    public static List<ExpectedCluster> of(List<WatchPlan> plans) {
+        Set<String> sharing = WatchPlan.sharingUniverses(plans).stream()
+                .map(WatchPlan::watched)
+                .collect(Collectors.toSet());
+        List<ExpectedCluster> expected = new ArrayList<>();
+        for (WatchPlan plan : plans) {
+            Set<Concern> concerns = new HashSet<>(plan.concerns());
+            if (sharing.contains(plan.watched())) {
+                concerns.add(Concern.UNIVERSE);
+            }
+            expected.add(new ExpectedCluster(
+                    plan.watched(), concerns, plan.critical(), MAXIMUM_AGE, plan.bootsWithin(), HealthPolicy.of(plan)));
+        }
+        return expected;
+    }
+}

@@ -1,0 +1,183 @@
+package io.quorumwatch.health;
+
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.BusCodec;
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.PauseDetector;
+import io.quorumwatch.time.PollLoop;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.MessageConsumer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The verticle that every watcher reports to. It owns the verdict tables, derives health from them, and passes each change on to incidents,
+ * the log and the public verdict addresses. {@code /health} and {@code /metrics} read its state without sending it a message.
+ *
+ * <p>A new status is shown at once, but reports take at most a tenth of the event loop's time. Ages are refreshed every {@link #REFRESH}.
+ * Public methods may be called from any thread once it is deployed.
+ */
+public final class HealthAggregator extends VerticleBase {
+
+    static final Duration REFRESH = Duration.ofMillis(500);
+    static final Duration MIN_SPACING = Duration.ofMillis(10);
+
+    /** After a report, this many times its duration passes without another. */
+    private static final int REST = 9;
+
+    private final HealthSnapshot snapshot;
+    private final AgentClock clock;
+    private final Aggregation aggregation;
+    private final HealthState health;
+    private final ReportRequests requests;
+    private final Map<String, MessageConsumer<ClusterState>> states = new HashMap<>();
+    private HealthOverlay overlay = own -> own;
+    private Runnable teardown = () -> {};
+    private @Nullable Alarm soon;
+    private boolean waiting;
+    private long shownNanos;
+    private long spacingNanos = MIN_SPACING.toNanos();
+    private long shownEdition = -1;
+    private long publishedEdition = -1;
+    private long aliveNanos;
+
+    /** Writes its report to {@code snapshot}, and the clusters' states and verdicts to {@code clusters}. */
+    public HealthAggregator(AgentIdentity identity, HealthSnapshot snapshot, ClusterSnapshots clusters, AgentClock clock) {
+        this.snapshot = snapshot;
+        this.clock = clock;
+        health = new HealthState(identity, clock.wall());
+        aggregation = new Aggregation(clusters, health);
+        requests = new ReportRequests(snapshot);
+    }
+
+    /** Call before deployment. */
+    public void useOverlay(HealthOverlay next) {
+        overlay = next;
+    }
+
+    @Override
+    public Future<?> start() {
+        EventBus bus = vertx.eventBus();
+        BusCodec.registerAll(bus);
+        aliveNanos = clock.nanos();
+        Alarm alarm = new Alarm(Timers.of(vertx), clock, this::show);
+        soon = alarm;
+        PollLoop refresh = new PollLoop(Timers.of(vertx), clock, REFRESH, this::show);
+        refresh.start(REFRESH);
+        VerdictAddresses addresses = new VerdictAddresses(bus);
+        bus.addInboundInterceptor(requests).addOutboundInterceptor(addresses);
+        teardown = () -> {
+            bus.removeInboundInterceptor(requests).removeOutboundInterceptor(addresses);
+            refresh.stop();
+            alarm.cancel();
+        };
+        Consumer<TableChange> subscribers = LocalChannel.TABLES.publisher(bus).andThen(addresses::publish);
+        show();
+        return Future.join(
+                LocalChannel.UPDATES.subscribe(bus, update -> change(() -> accept(update, subscribers))).completion(),
+                bus.localConsumer(Addresses.HEALTH, answeredByInterceptor -> {}).completion(),
+                bus.<AgentDoubt>localConsumer(Addresses.DOUBT, doubt -> change(() -> health.accept(doubt.body()))).completion(),
+                bus.<Incident>localConsumer(Addresses.INCIDENT, incident -> change(() -> health.accept(incident.body()))).completion());
+    }
+
+    @Override
+    public Future<?> stop() {
+        teardown.run();
+        return Future.succeededFuture();
+    }
+
+    /** Watches exactly these clusters. Completes when their states and updates are received. */
+    public Future<Void> watch(List<WatchPlan> plans) {
+        return OnContext.run(context, () -> {
+            change(() -> aggregation.watch(plans, clock.wall()));
+            Set<String> names = aggregation.clusters().all().keySet();
+            List<Future<?>> changes = new ArrayList<>();
+            states.forEach((name, subscription) -> {
+                if (!names.contains(name)) {
+                    changes.add(subscription.unregister());
+                }
+            });
+            states.keySet().retainAll(names);
+            names.forEach(name -> changes.add(states.computeIfAbsent(name, this::subscribe).completion()));
+            return Future.join(changes).mapEmpty();
+        });
+    }
+
+    /** Shows a part of the agent as the component {@code agent/<part>}; see {@link HealthState#note}. */
+    public void note(String part, HealthStatus status, @Nullable String reason, Map<String, Object> details) {
+        context.runOnContext(now -> change(() -> health.note(part, status, reason, details, clock.wall())));
+    }
+
+    private MessageConsumer<ClusterState> subscribe(String cluster) {
+        return LocalChannel.states(cluster).subscribe(vertx.eventBus(), state -> aggregation.clusters().accept(state, clock.wall()));
+    }
+
+    private void accept(VerdictUpdate update, Consumer<TableChange> subscribers) {
+        Optional.ofNullable(aggregation.accept(update, clock.wall())).ifPresent(subscribers);
+    }
+
+    /** Applies a change, and shows the report as soon as its spacing allows if a status has changed. */
+    private void change(Runnable change) {
+        skipOwnPause();
+        change.run();
+        if (health.edition() == shownEdition || waiting || soon == null) {
+            return;
+        }
+        long passed = clock.nanos() - shownNanos;
+        if (passed >= spacingNanos) {
+            show();
+        } else {
+            waiting = true;
+            soon.setIn(Duration.ofNanos(spacingNanos - passed));
+        }
+    }
+
+    /** After a pause, this event loop may run before the pause is announced. The monotonic clock shows it, whatever the wall clock did. */
+    private void skipOwnPause() {
+        long nanos = clock.nanos();
+        long passed = nanos - aliveNanos;
+        aliveNanos = nanos;
+        if (passed >= PauseDetector.JUMP.toNanos()) {
+            Instant wall = clock.wall();
+            health.skip(wall.minusNanos(passed), wall);
+        }
+    }
+
+    private void show() {
+        skipOwnPause();
+        waiting = false;
+        long began = clock.nanos();
+        HealthReport report = overlay.apply(health.report(clock.wall()));
+        snapshot.show(report);
+        shownEdition = health.edition();
+        long edition = shownEdition + overlay.edition();
+        if (edition != publishedEdition) {
+            publishedEdition = edition;
+            vertx.eventBus().publish(Addresses.HEALTH, report);
+        }
+        shownNanos = clock.nanos();
+        spacingNanos = Math.min(REFRESH.toNanos(), Math.max(MIN_SPACING.toNanos(), REST * (shownNanos - began)));
+    }
+}

@@ -1,0 +1,185 @@
+package io.quorumwatch.health;
+
+import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.ComponentHealth;
+import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictUpdate;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The components of the health report: one per cluster and concern, and the agent's own. Pure and not thread-safe. */
+public final class HealthState {
+
+    private final AgentIdentity identity;
+    private final Map<String, ExpectedCluster> expected = new HashMap<>();
+    private final Map<String, Map<Concern, ConcernHealth>> clusters = new HashMap<>();
+    private final SortedMap<String, Map<String, Object>> incidents = new TreeMap<>();
+    private final Map<String, AgentPart> parts = new HashMap<>();
+    private final Pauses pauses = new Pauses();
+    private final AgentLoop loop;
+    private final Map<String, Component> components = new LinkedHashMap<>();
+    private final SortedMap<String, ComponentHealth> healths = new TreeMap<>();
+    private long edition;
+
+    public HealthState(AgentIdentity identity, Instant now) {
+        this.identity = identity;
+        loop = new AgentLoop(now);
+        add(loop, now);
+    }
+
+    /** Declares a cluster's concerns. Each is {@code not_ready} until its watcher reports, and those that stay keep their state. */
+    public void expect(ExpectedCluster cluster, Instant now) {
+        if (cluster.name().equals(ClusterConfig.AGENT)) {
+            throw new IllegalArgumentException("a cluster cannot be called " + ClusterConfig.AGENT);
+        }
+        if (cluster.equals(expected.put(cluster.name(), cluster))) {
+            return;
+        }
+        Map<Concern, ConcernHealth> concerns = clusters.computeIfAbsent(cluster.name(), name -> new EnumMap<>(Concern.class));
+        for (Concern concern : Concern.values()) {
+            ConcernHealth present = concerns.get(concern);
+            if (!cluster.concerns().contains(concern)) {
+                remove(concerns.remove(concern));
+            } else if (present == null) {
+                add(concerns.computeIfAbsent(concern, added -> new ConcernHealth(cluster, added, pauses, now)), now);
+            } else {
+                present.configure(cluster);
+                review(present, now);
+            }
+        }
+    }
+
+    /** Removes every other cluster. */
+    public void retain(Set<String> names) {
+        incidents.keySet().retainAll(names);
+        expected.keySet().retainAll(names);
+        clusters.forEach((name, concerns) -> {
+            if (!names.contains(name)) {
+                concerns.values().forEach(this::remove);
+            }
+        });
+        clusters.keySet().retainAll(names);
+    }
+
+    /** Ignores clusters and concerns that are not expected, so that a late update cannot bring one back. */
+    public void accept(TableChange change) {
+        VerdictUpdate update = change.update();
+        ConcernHealth component = clusters.getOrDefault(update.watched(), Map.of()).get(update.concern());
+        if (component != null) {
+            component.accept(change);
+            review(component, update.at());
+        }
+    }
+
+    /** Lists an open incident in the report's details, or removes a resolved one. */
+    public void accept(Incident incident) {
+        if (incident.resolved() || !clusters.containsKey(incident.watched())) {
+            incidents.remove(incident.watched());
+        } else {
+            incidents.put(incident.watched(), summaryOf(incident));
+        }
+        edition++;
+    }
+
+    /** Returns an open incident as the report's details list it. */
+    public static Map<String, Object> summaryOf(Incident incident) {
+        return Map.of(
+                "id", incident.id(),
+                "watched", incident.watched(),
+                "severity", incident.severity().word(),
+                "cause", incident.firstCause().cause(),
+                "likelihood", incident.firstCause().likelihood().word(),
+                "subjects", incident.firstCause().subjects(),
+                "next", incident.firstCause().next());
+    }
+
+    public void accept(AgentDoubt doubt) {
+        loop.doubt(doubt);
+        pauses.doubt(doubt);
+        invalidate();
+        review(loop, doubt.at());
+    }
+
+    /** The agent did not run in this period, so no watcher has been silent and no verdict has aged in it. */
+    public void skip(Instant from, Instant to) {
+        pauses.add(from, to);
+        invalidate();
+    }
+
+    private void invalidate() {
+        clusters.values().forEach(concerns -> concerns.values().forEach(ConcernHealth::invalidate));
+    }
+
+    /** Sets the component {@code agent/<part>} until it is set again. The reason is null if it is ready. */
+    public void note(String part, HealthStatus status, @Nullable String reason, Map<String, Object> details, Instant at) {
+        String name = ClusterConfig.AGENT + "/" + part;
+        if (name.equals(AgentLoop.NAME)) {
+            throw new IllegalArgumentException(name + " follows the agent's pauses only");
+        }
+        AgentPart component = parts.computeIfAbsent(name, added -> new AgentPart(added, at));
+        components.put(name, component);
+        component.note(status, reason, details, at);
+        review(component, at);
+    }
+
+    /** Grows when a component comes, goes, or changes its status, reason or severity, and when an incident changes. */
+    public long edition() {
+        return edition;
+    }
+
+    /** The aggregate at this time; {@code not_ready} when no cluster is watched. */
+    public HealthReport report(Instant now) {
+        for (Component component : components.values()) {
+            if (component.isDue(now)) {
+                review(component, now);
+            }
+        }
+        Map<String, Object> details = identity.details(now);
+        if (!incidents.isEmpty()) {
+            details.put("incidents", List.copyOf(incidents.values()));
+        }
+        if (clusters.isEmpty()) {
+            details.put("reason", "no-components");
+            return new HealthReport(HealthStatus.NOT_READY, now, List.of(), details, healths);
+        }
+        return Aggregate.of(healths, now, details);
+    }
+
+    private void add(Component component, Instant now) {
+        components.put(component.name(), component);
+        review(component, now);
+    }
+
+    private void remove(@Nullable Component gone) {
+        if (gone != null) {
+            components.remove(gone.name());
+            healths.remove(gone.name());
+            edition++;
+        }
+    }
+
+    private void review(Component component, Instant now) {
+        ComponentHealth next = component.health(now);
+        ComponentHealth before = healths.put(next.name(), next);
+        if (before == null
+                || before.status() != next.status()
+                || !Objects.equals(before.reason(), next.reason())
+                || !Objects.equals(before.details().get("severity"), next.details().get("severity"))) {
+            edition++;
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.quorumwatch.health.blindspot;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.bus.Topic;
+import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Finds what the agent cannot evaluate, and the change that would fix it. */
+public final class BlindSpots {
+
+    private BlindSpots() {}
+
+    /** The blind spots caused by wrong addresses or roles, unavailable probes and missing logs. */
+    public static List<BlindSpot> of(CaseFile file, Instant now) {
+        List<BlindSpot> spots = new ArrayList<>(MistakenAddresses.of(file));
+        spots.addAll(MistakenRoles.of(file));
+        spots.addAll(MembershipBlindSpots.of(file.state()));
+        spots.addAll(unavailableProbes(file));
+        spots.addAll(PeerCertificateBlindSpots.of(file.state()));
+        spots.addAll(DarkLogs.of(file, now));
+        return spots;
+    }
+
+    /**
+     * The blind spots of conditions that lack an input.
+     *
+     * @param signals the signals of each member's latest scrape
+     */
+    public static List<BlindSpot> ofVerdicts(
+            WatchPlan plan, Collection<Verdict> verdicts, Map<String, Signals> signals) {
+        SortedMap<Topic, Verdict> blind = new TreeMap<>();
+        for (Verdict verdict : verdicts) {
+            if (verdict.state() == VerdictState.UNKNOWN && verdict.reason().equals(UnknownReason.NO_SIGNAL.word())) {
+                blind.put(verdict.topic(), verdict);
+            }
+        }
+        return blind.values().stream()
+                .filter(verdict -> !needsAbsentPeers(plan, verdict.condition(), signals.values()))
+                .map(verdict -> MissingInputs.explain(plan, verdict, signals))
+                .toList();
+    }
+
+    /** Whether the condition is about peers in a cluster that has none. */
+    public static boolean needsAbsentPeers(WatchPlan plan, String condition, Collection<Signals> members) {
+        return members.size() == 1
+                && plan.catalogue().needs(condition).stream()
+                        .anyMatch(signal -> PeerSignals.cannotExist(
+                                signal, members.iterator().next()));
+    }
+
+    private static List<BlindSpot> unavailableProbes(CaseFile file) {
+        List<BlindSpot> spots = new ArrayList<>();
+        for (MemberCase member : file.members()) {
+            MemberReading reading = member.page();
+            String problem = reading == null ? null : reading.status().probesUnavailable();
+            if (problem != null) {
+                // The first sentence is the reason, and the rest is the fix.
+                String[] parts = problem.split("\\. ", 2);
+                List<String> conditions =
+                        keys(Condition.QUORUM_MARGIN, Condition.DATABASE_FULL, Condition.CORRUPTION_ALARM);
+                spots.add(new BlindSpot(
+                        file.plan().watched(), member.name(), conditions, parts[0], parts[parts.length - 1]));
+            }
+        }
+        return spots;
+    }
+
+    static List<String> keys(Condition... conditions) {
+        return Arrays.stream(conditions).map(Condition::key).toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Bounded history for the web UI: 24 hours of cluster status and one hour of chart values. Unobserved time stays unknown. */
+@NullMarked
+package io.quorumwatch.health.history;
+
+import org.jspecify.annotations.NullMarked;

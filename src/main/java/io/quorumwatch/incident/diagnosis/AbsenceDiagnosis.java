@@ -1,0 +1,179 @@
+package io.quorumwatch.incident.diagnosis;
+
+import static io.quorumwatch.desk.evidence.Fact.time;
+
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.Bonds;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Removal;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Processes that are not there: stopped, or never there. */
+final class AbsenceDiagnosis implements Diagnosis {
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        for (MemberCase member : file.members()) {
+            hypotheses.add(stopped(file, member, now));
+            hypotheses.add(neverJoined(file, member, now));
+        }
+        return hypotheses;
+    }
+
+    private static String howItIsGone(MemberCase member) {
+        Instant since = member.outage().failsSoSince();
+        if (ProcessFacts.lostItsName(member)) {
+            return "its host name has not resolved since " + time(since);
+        }
+        return member.gone()
+                ? "its port has refused connections since " + time(since)
+                : "a proxy accepts connections but cannot reach it: "
+                        + member.look().failureText();
+    }
+
+    private static Hypothesis stopped(CaseFile file, MemberCase member, Instant now) {
+        String name = member.name();
+
+        boolean standIn = !member.gone() && ProcessFacts.isGone(file, member);
+        // Who has no bonds leaves no peers who could tell.
+        boolean untold = !member.inCommittee()
+                && ProcessFacts.mayBeGone(member)
+                && file.committee().stream().anyMatch(MemberCase::answers);
+        Fact refuses = Fact.of(
+                Truth.seen(member.looked(), member.gone() || standIn || untold),
+                () -> name + ": " + howItIsGone(member),
+                () -> name + ": its port no longer refuses connections",
+                () -> name + " has not been scraped yet");
+        Fact wasThere = Fact.of(
+                member.everStarted(),
+                () -> name + " was running before",
+                () -> name + " has not been seen running since monitoring began");
+        List<Fact> required = new ArrayList<>(List.of(refuses));
+        if (untold) {
+            required.add(new Fact(
+                    Truth.UNKNOWN,
+                    () -> "whether " + name + " has stopped or is only unreachable (no peer reports on it)"));
+        }
+        boolean kept = Bonds.keptTo(file, member, now);
+        // Who was missing from the beginning and comes up is among its peers a moment before its own page is looked at
+        // again.
+        boolean comes =
+                !member.everStarted() && file.beginning().seen(file) && Bonds.shownTo(file, member) != Truth.FALSE;
+        if (kept || comes) {
+            required.add(new Fact(
+                    Truth.UNKNOWN,
+                    () -> "whether " + name + " is running: its port refuses connections, but "
+                            + (kept
+                                    ? "its peers have kept their " + file.term("links") + " to it"
+                                    : "peers report " + file.term("links") + " to it")));
+        }
+        boolean tooEarly = wasThere.isTrue() && Bonds.keptSoFar(file, member, now);
+        if (tooEarly) {
+            // That it ran before tells nothing of a page that alone is gone.
+            required.add(wasThere);
+        }
+        List<Fact> supporting = new ArrayList<>(List.of(tooEarly ? Bonds.peersWillTell(file, member) : wasThere));
+        if (member.inCommittee() && file.plan().timing(Condition.BOND_MISSING) != null) {
+            supporting.add(Bonds.lostTo(file, member));
+        }
+        Truth removed = Removal.of(file, member);
+        if (removed == Truth.TRUE) {
+            supporting.add(
+                    new Fact(Truth.TRUE, () -> name + " was removed from the cluster: the leader no longer lists it"));
+        }
+        return new Hypothesis(
+                Cause.MEMBER_STOPPED,
+                name,
+                required,
+                supporting,
+                standIn
+                        ? List.of(runsElsewhere(file, member))
+                        : List.of(ProcessFacts.answersUnusably(member), runsElsewhere(file, member)),
+                () -> Step.of(
+                                removed == Truth.TRUE
+                                        ? "member-stopped.removed"
+                                        : kept || !member.everStarted()
+                                                ? "member-stopped.unconfirmed"
+                                                : Cause.MEMBER_STOPPED,
+                                member)
+                        .with("maybe_removed", removed == Truth.UNKNOWN));
+    }
+
+    private static Fact runsElsewhere(CaseFile file, MemberCase member) {
+        return Fact.of(
+                Bonds.backTo(member),
+                () -> "all peers have " + file.term("links") + " to " + member.name() + " again",
+                () -> "not all peers have " + file.term("links") + " to " + member.name() + " again");
+    }
+
+    /** It was never there, or it answers and has never been in the committee while the others are. */
+    private static Hypothesis neverJoined(CaseFile file, MemberCase member, Instant now) {
+        String name = member.name();
+        boolean absent = member.looked() && !member.answers() && !member.look().isUnusable() && !member.everStarted();
+        boolean begun = file.beginning().seen(file);
+        boolean outside = member.inCommittee()
+                && member.outsideFor(ProcessFacts.JOINS_WITHIN, now)
+                && !member.membership().everBonded();
+        Truth shown = Bonds.shownTo(file, member);
+        boolean never = absent || outside;
+        // Of whom the committee began without, some peers show bonds a moment before it answers: it only comes up now.
+        boolean comes = absent && begun && shown == Truth.UNKNOWN;
+        Fact neverSeen = Fact.of(
+                never && shown != Truth.FALSE && !comes
+                        ? shown == Truth.TRUE ? Truth.FALSE : Truth.UNKNOWN
+                        : Truth.seen(member.looked(), never),
+                () -> absent
+                        ? name + " has not responded since monitoring began"
+                        : name + " has been running outside the " + file.term("cluster") + " since "
+                                + time(member.membership().outsideSince()) + " and has never had a "
+                                + file.term("link"),
+                () -> member.inCommittee() && (member.membership().everBonded() || never)
+                        ? name + " has joined the " + file.term("cluster")
+                        : name + " has been seen running",
+                () -> never
+                        ? "whether " + name + " ever joined: its peers disagree"
+                        : name + " has not been scraped yet");
+        Fact othersRun = absent
+                ? Fact.of(
+                        file.committee().stream().anyMatch(MemberCase::answers),
+                        () -> "other members respond",
+                        () -> "no other member responds either")
+                : Fact.of(
+                        file.joined() >= file.majority(),
+                        () -> "a majority has joined",
+                        () -> "the others have not joined either");
+        Fact startSeen = Fact.of(
+                absent && begun,
+                () -> "the " + file.term("cluster") + " started without " + name,
+                () -> "the " + file.term("cluster") + " was not seen starting without " + name);
+        List<Fact> required = new ArrayList<>(List.of(neverSeen, othersRun));
+        if (absent && member.look().isSilent() && !begun) {
+            // Whoever takes connections runs; it may have done so for long, and stand still since before the watch
+            // began.
+            required.add(new Fact(
+                    Truth.UNKNOWN, () -> "whether " + name + ", which accepts connections, had joined earlier"));
+        }
+        return new Hypothesis(
+                Cause.MEMBER_NEVER_JOINED,
+                name,
+                required,
+                List.of(startSeen),
+                List.of(),
+                () -> Step.of(
+                        !absent
+                                ? Cause.MEMBER_NEVER_JOINED
+                                : member.look().isSilent()
+                                        ? "member-never-joined.silent"
+                                        : "member-never-joined.absent",
+                        member));
+    }
+}

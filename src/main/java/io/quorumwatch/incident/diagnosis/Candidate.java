@@ -1,0 +1,121 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.Topic;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One cause with one subject, as it competes in a review.
+ *
+ * @param explained the firing conditions that it explains
+ */
+record Candidate(
+        CauseId id,
+        Status status,
+        Likelihood likelihood,
+        Evidence evidence,
+        Step step,
+        List<Verdict> explained,
+        Hypothesis.Reach reach) {
+
+    record CauseId(String cause, @Nullable String subject) {
+
+        /** Whether the cause is one fault of the cluster, whichever members it currently points to. */
+        static boolean isClusterWide(String cause) {
+            return cause.equals(Cause.UNKNOWN) || cause.equals(Cause.NETWORK_PARTITION);
+        }
+
+        boolean isOnSameMember(CauseId other) {
+            return subject != null && subject.equals(other.subject);
+        }
+    }
+
+    /** Of the candidates that explain equally severe conditions, the lower tier ranks first. */
+    enum Status {
+        /** The evidence shows it now. */
+        ACTIVE(0),
+        /** Established earlier; the evidence shows neither that it continues nor that it has ended. */
+        EARLIER(1),
+        /** Established earlier, and it has ended. */
+        RECOVERED(1),
+        /** The evidence shows it, but it may be a side effect of another cause or of the recovery. */
+        SECONDARY(2),
+        /** A self-explanatory condition that stands in as its own cause. */
+        FALLBACK(3),
+        /** A fact that it requires cannot be observed. */
+        GUESS(4),
+        UNKNOWN(5);
+
+        final int tier;
+
+        Status(int tier) {
+            this.tier = tier;
+        }
+
+        /** Whether it only fills in until a better explanation is found. */
+        boolean isProvisional() {
+            return tier >= FALLBACK.tier;
+        }
+
+        boolean isPast() {
+            return tier == RECOVERED.tier;
+        }
+    }
+
+    boolean is(String cause) {
+        return id.cause().equals(cause);
+    }
+
+    /** Whether it is a lasting fault that the evidence clearly shows now. */
+    boolean isCertain() {
+        return status == Status.ACTIVE
+                && likelihood == Likelihood.VERY_LIKELY
+                && !reach.tentative()
+                && reach.happenedAt() == null;
+    }
+
+    /** Whether the evidence shows the fault at this moment, and it explains a firing condition. */
+    boolean isPresent() {
+        return (status == Status.ACTIVE || (status == Status.EARLIER && reach.inNetwork()))
+                && !reach.tentative()
+                && !isDormant()
+                && reach.happenedAt() == null
+                && !explained.isEmpty();
+    }
+
+    /** Whether the fault has ended, or comes and goes and is absent at this moment. */
+    boolean isDormant() {
+        return status == Status.RECOVERED || (reach.overAt() != null && !is(Cause.PLANNED_WORK));
+    }
+
+    Candidate as(Status other) {
+        return new Candidate(id, other, likelihood, evidence, step, explained, reach);
+    }
+
+    boolean explains(Topic topic) {
+        return explained.stream().anyMatch(verdict -> verdict.topic().equals(topic));
+    }
+
+    long conditionCount() {
+        return explained.stream().map(Verdict::condition).distinct().count();
+    }
+
+    /** Adds the evidence and conditions of another candidate. */
+    Candidate plus(Candidate other) {
+        return new Candidate(
+                id,
+                status,
+                likelihood,
+                evidence.plus(other.evidence),
+                step,
+                Stream.concat(explained.stream(), other.explained.stream())
+                        .distinct()
+                        .toList(),
+                reach);
+    }
+}

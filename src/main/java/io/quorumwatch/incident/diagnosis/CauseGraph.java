@@ -1,0 +1,105 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.Audience;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Removal;
+import io.quorumwatch.desk.evidence.Truth;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Which causes can produce which conditions in one cluster, and which conditions matter most. */
+final class CauseGraph {
+
+    /** What can produce one of these also keeps its own member from serving, whether or not its runbook entry says so. */
+    private static final List<Condition> STOP_SERVICE = List.of(
+            Condition.MEMBER_DOWN,
+            Condition.MEMBER_BOOTING,
+            Condition.MEMBER_DEGRADED,
+            Condition.NO_SERVING_MEMBER,
+            Condition.CONNECTIONS_FAILING);
+
+    private final CaseFile file;
+
+    CauseGraph(CaseFile file) {
+        this.file = file;
+    }
+
+    /** Whether a cause with this subject can produce the symptom. */
+    boolean explains(String cause, @Nullable String subject, Verdict symptom) {
+        String condition = symptom.condition();
+        MemberCase member = file.member(subject);
+        if (member != null
+                && Condition.WATCHER_BLIND.isOf(symptom)
+                && symptom.texts("unseen").contains(member.name())
+                && explains(cause, Condition.MEMBER_DOWN.key())) {
+            return true;
+        }
+        if (Condition.MEMBER_NOT_SERVING.isOf(symptom)
+                && !cause.equals(Cause.PLANNED_WORK)
+                && (member == null || member.name().equals(symptom.subject()))
+                && STOP_SERVICE.stream().anyMatch(stop -> explains(cause, stop.key()))) {
+            return true;
+        }
+        if (member != null
+                && Condition.CRASH_LOOP.isOf(symptom)
+                && cause.equals(Cause.MEMBER_STOPPED)
+                && member.name().equals(symptom.subject())) {
+            // A removed member exits at every start.
+            return Removal.of(file, member) == Truth.TRUE || explains(cause, condition);
+        }
+        if (!explains(cause, condition)) {
+            return false;
+        }
+        if (member == null || member.name().equals(symptom.subject())) {
+            return true;
+        }
+        Runbook runbook = file.runbook();
+        return runbook.isShared(condition)
+                ? member.inCommittee() || runbook.isSharedWith(condition, member.role())
+                : symptom.subject() == null;
+    }
+
+    /** Whether the cause can produce the condition on any subject. */
+    boolean explains(String cause, String condition) {
+        if (cause.equals(Cause.PLANNED_WORK)) {
+            return PlannedWork.canInclude(file, condition);
+        }
+        // Between its starts, a member in a crash loop is a stopped one.
+        CauseSpec spec = file.runbook().cause(cause.equals(Condition.CRASH_LOOP.key()) ? Cause.MEMBER_STOPPED : cause);
+        return cause.equals(condition) || (spec != null && spec.explains().contains(condition));
+    }
+
+    /** The weight of the most important of these conditions; -1 if there is none. */
+    int weight(Collection<Verdict> symptoms) {
+        return symptoms.stream().mapToInt(this::weight).max().orElse(-1);
+    }
+
+    /** Severity decides. Among equals, data at risk comes first, and non-voting members and other audiences come last. */
+    int weight(Verdict symptom) {
+        ConditionSpec condition = file.plan().condition(symptom.condition());
+        MemberCase member = file.member(symptom.subject());
+        boolean peripheral = (member != null && !member.inCommittee())
+                || (condition != null && condition.audience() != Audience.ON_CALL);
+        int severity = switch (symptom.severity()) {
+            case INFO -> 0;
+            case WARNING -> 10;
+            case PAGE -> 20;
+            case CRITICAL -> 30;
+        };
+        return severity + (file.runbook().isDataAtRisk(symptom.condition()) ? 2 : peripheral ? 0 : 1);
+    }
+
+    Comparator<Verdict> mostSevereFirst() {
+        return Comparator.comparingInt((Verdict verdict) -> -weight(verdict))
+                .thenComparing(Verdict::since)
+                .thenComparing(Verdict::topic);
+    }
+}

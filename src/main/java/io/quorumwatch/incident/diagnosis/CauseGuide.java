@@ -1,0 +1,179 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
+import io.quorumwatch.catalogue.runbook.Remedy;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.catalogue.runbook.StepTemplate;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Parameters;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The remedies of a profile, worded for any member, for the generated runbook. */
+public final class CauseGuide {
+
+    /** When the variants of the generic runbook apply. The Java diagnoses choose between them. */
+    private static final Map<String, String> VARIANTS = Map.ofEntries(
+            Map.entry("absent", "it is not running"),
+            Map.entry("bad-response", "its response cannot be read"),
+            Map.entry("configured", "the configured group differs from that of the members"),
+            Map.entry("credentials", "the agent cannot read its credentials"),
+            Map.entry("exceeded", "more has failed than the window covers"),
+            Map.entry("hidden", "its peers still reach it"),
+            Map.entry("limit", "the agent has reached its member limit"),
+            Map.entry("member", "only some members are affected"),
+            Map.entry("moved", "its peers still reach it"),
+            Map.entry("not-serving", "a member does not serve"),
+            Map.entry("overloaded", "the agent is overloaded"),
+            Map.entry("recovered", "the fault has ended"),
+            Map.entry("recovering", "the fault has ended"),
+            Map.entry("removed", "it was removed from the member list"),
+            Map.entry("restored", "the agent has restarted"),
+            Map.entry("rivals", "there are several leaders"),
+            Map.entry("silent", "its host does not respond"),
+            Map.entry("stuck", "it does not recover"),
+            Map.entry("tls", "the TLS handshake fails"),
+            Map.entry("trailing-slash", "the URL ends with a slash"),
+            Map.entry("unconfirmed", "its peers do not confirm the failure"),
+            Map.entry("unknown", "no other profile fits"),
+            Map.entry("unreachable", "it does not respond at all"));
+
+    private static final Map<String, String> DETAILS = Map.of(
+            "cut_off", "one member is cut off",
+            "majority", "one side has a majority",
+            "link", "only one link is affected",
+            "defragmenting", "a defragmentation is running",
+            "failure: tls", "the TLS handshake fails",
+            "has_room", "space has been freed",
+            "maybe_removed", "it may have been removed",
+            "says", "the warning comes from a log",
+            "votes: 2", "there are two voters");
+
+    private CauseGuide() {}
+
+    /** What is true when this is the cause. */
+    public static String summary(WatchPlan plan, CauseSpec cause) {
+        return example(plan).render(cause.key(), cause.summary());
+    }
+
+    /** The remedy of a cause or condition with all its variants, each labelled with when it applies; empty if it has none. */
+    public static List<String> steps(WatchPlan plan, String key) {
+        List<String> steps = new ArrayList<>();
+        Runbook.of(plan.catalogue()).remedies().forEach((name, alternatives) -> {
+            if (name.equals(key) || (name.startsWith(key + ".") && !name.endsWith(Runbook.FIRST))) {
+                String variant = name.equals(key) ? "" : name.substring(key.length() + 1);
+                for (Remedy remedy : alternatives) {
+                    steps.add(label(variant, remedy, alternatives.size() > 1)
+                            + example(plan).render(name, remedy.template()));
+                }
+            }
+        });
+        return steps;
+    }
+
+    /** The keys of the remedies for a condition: its own, or else those of the causes that it proves. */
+    public static List<String> remediesOf(WatchPlan plan, String condition) {
+        Runbook runbook = Runbook.of(plan.catalogue());
+        Stream<String> proven = runbook.causes().stream()
+                .filter(cause ->
+                        cause.when().contains(condition) && !runbook.remedies().containsKey(condition))
+                .map(CauseSpec::key);
+        return Stream.concat(Stream.of(condition), proven).distinct().toList();
+    }
+
+    /**
+     * What to do about a condition without knowing anything else: its first step, or else its remedy. Null if there is none that is
+     * always safe, which excludes a remedy with alternatives and a restart that the profile warns about.
+     */
+    public static @Nullable String firstStep(WatchPlan plan, String condition) {
+        Map<String, List<Remedy>> remedies = Runbook.of(plan.catalogue()).remedies();
+        String key = Stream.concat(Stream.of(condition + Runbook.FIRST), remediesOf(plan, condition).stream())
+                .filter(remedies::containsKey)
+                .findFirst()
+                .orElse(condition);
+        List<Remedy> alternatives = remedies.getOrDefault(key, List.of());
+        if (alternatives.size() != 1) {
+            return null;
+        }
+        String step = example(plan).render(key, alternatives.get(0).template());
+        boolean needsWarning = !key.endsWith(Runbook.FIRST)
+                && remedies.containsKey(Runbook.RESTART_WARNING)
+                && step.toLowerCase(Locale.ROOT).contains("restart");
+        return needsWarning ? null : step;
+    }
+
+    /** A plan with the default thresholds, for a cluster of one member with this name. */
+    public static WatchPlan examplePlan(Catalogue catalogue, String cluster) {
+        Duration interval = Duration.ofSeconds(1);
+        MemberConfig member = new MemberConfig("member", "member", null, MemberConfig.Access.PLAIN, null);
+        return WatchPlan.of(
+                new ClusterConfig(
+                        cluster,
+                        "PROFILE",
+                        interval,
+                        interval,
+                        false,
+                        Parameters.NONE,
+                        Map.of(),
+                        List.of(member),
+                        null),
+                Set.of(member.role()),
+                catalogue.thresholds());
+    }
+
+    private static StepTemplate example(WatchPlan plan) {
+        return new StepTemplate(plan, null, null, Map.of());
+    }
+
+    private static String label(String variant, Remedy remedy, boolean oneOfSeveral) {
+        List<String> cases = new ArrayList<>();
+        if (!variant.isEmpty() && !Runbook.NOTE.equals("." + variant)) {
+            cases.add(VARIANTS.getOrDefault(variant, "the evidence says \"" + variant.replace('-', ' ') + "\""));
+        }
+        remedy.requires().forEach(precondition -> cases.add(describe(precondition)));
+        List<String> parts = new ArrayList<>();
+        if (!cases.isEmpty()) {
+            parts.add((remedy.destructive() ? "destructive, so only if " : "if ") + String.join(" and ", cases));
+        }
+        if (!remedy.unless().isEmpty()) {
+            parts.add("unless "
+                    + remedy.unless().stream()
+                            .map(CauseGuide::describe)
+                            .collect(Collectors.joining(" or "))
+                            .replace("` is active or `", "` or `"));
+        }
+        if (oneOfSeveral && !remedy.isConditional()) {
+            parts.add(parts.isEmpty() ? "otherwise" : "in any other case");
+        }
+        String label = String.join(", ", parts);
+        return label.isEmpty() ? "" : "*" + Character.toUpperCase(label.charAt(0)) + label.substring(1) + ":* ";
+    }
+
+    private static String describe(String precondition) {
+        if (precondition.equals(Remedy.HEALTHY_MAJORITY)) {
+            return "a healthy majority of other members holds the data";
+        }
+        if (precondition.startsWith("detail.")) {
+            String[] detail = precondition.substring("detail.".length()).split("=", 2);
+            String value = detail.length == 1 || detail[1].equals("true") ? "" : ": " + detail[1];
+            return DETAILS.getOrDefault(
+                    detail[0] + value, "the evidence says \"" + detail[0].replace('_', ' ') + value + "\"");
+        }
+        if (precondition.startsWith("member.")) {
+            return "the member has `" + precondition.substring("member.".length()) + "`";
+        }
+        return precondition.startsWith("role=")
+                ? "the role is " + precondition.substring("role=".length())
+                : "`" + precondition + "` is active";
+    }
+}

@@ -1,0 +1,89 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.Figures;
+import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Causes that a condition proves by itself: those that the runbook declares with {@code when}. */
+final class ConditionDiagnosis implements Diagnosis {
+
+    private static final Duration LOG_WINDOW = Duration.ofMinutes(10);
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        for (Verdict symptom : file.verdicts().symptoms()) {
+            for (CauseSpec cause : file.runbook().causes()) {
+                if (symptom.severity() != Severity.INFO && cause.when().contains(symptom.condition())) {
+                    hypotheses.add(proven(cause, symptom, logLines(file, cause, symptom, now)));
+                }
+            }
+        }
+        return hypotheses;
+    }
+
+    private static List<Fact> logLines(CaseFile file, CauseSpec cause, Verdict symptom, Instant now) {
+        MemberCase subject = cause.clusterWide() ? null : file.member(symptom.subject());
+        Collection<MemberCase> members = subject == null ? file.members() : List.of(subject);
+        return cause.logEvents().stream()
+                .flatMap(name -> members.stream()
+                        .map(member -> member.events().lastEvent(name))
+                        .filter(Objects::nonNull)
+                        .max(Comparator.comparing(LogEvent::at))
+                        .stream())
+                .filter(event -> event.at().isAfter(now.minus(LOG_WINDOW)))
+                .map(event -> new Fact(Truth.TRUE, () -> event.member() + " logged: " + event.line()))
+                .toList();
+    }
+
+    private static Hypothesis proven(CauseSpec cause, Verdict verdict, List<Fact> logLines) {
+        boolean pending = verdict.state() == VerdictState.PENDING;
+        List<Fact> proof = new ArrayList<>(logLines);
+        proof.add(0, new Fact(Truth.TRUE, () -> describe(verdict)));
+        return new Hypothesis(
+                cause.key(),
+                cause.clusterWide() ? null : verdict.subject(),
+                proof,
+                !pending && cause.likelihood() == Likelihood.VERY_LIKELY ? proof : List.of(),
+                List.of(),
+                () -> Step.about(cause.key(), verdict),
+                // A measurement that only suggests its cause also dips while that cause lasts.
+                new Hypothesis.Reach(null, null, null, pending)
+                        .endedIf(verdict.recovering() && cause.likelihood() == Likelihood.VERY_LIKELY));
+    }
+
+    /** The condition with its start time and evidence. */
+    static String describe(Verdict verdict) {
+        Map<String, Object> evidence = new LinkedHashMap<>(verdict.evidence());
+        evidence.keySet().removeAll(Set.of("role", "says", Figures.STANDS_UNTIL, Figures.RECOVERING));
+        String message = verdict.text("says");
+        return name(verdict) + " since " + Fact.time(verdict.since())
+                + (evidence.isEmpty() ? "" : " (" + Fact.inWords(evidence) + ")")
+                + (message == null ? "" : ": " + message);
+    }
+
+    static String name(Verdict verdict) {
+        return verdict.condition() + (verdict.subject() == null ? "" : " on " + verdict.subject());
+    }
+}

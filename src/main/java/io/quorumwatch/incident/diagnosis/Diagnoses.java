@@ -1,0 +1,92 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ProfileNode;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The generic diagnoses together with those of one profile. */
+public final class Diagnoses {
+
+    private static final List<Diagnosis> GENERIC = List.of(
+            new MaintenanceDiagnosis(),
+            new SetupDiagnosis(),
+            new AbsenceDiagnosis(),
+            new StandstillDiagnosis(),
+            new RestartDiagnosis(),
+            new GroupDiagnosis(),
+            new MembershipDiagnosis(),
+            new CertificateDiagnosis(),
+            new NetworkDiagnosis(),
+            new LinkDiagnosis(),
+            new OneWayDiagnosis(),
+            new FlappingDiagnosis(),
+            new SlowLinkDiagnosis(),
+            new SightDiagnosis(),
+            new StartDiagnosis(),
+            new ConditionDiagnosis());
+
+    private final List<Diagnosis> all = new ArrayList<>(GENERIC);
+
+    private Diagnoses(Catalogue catalogue) {
+
+        for (ProfileNode file : catalogue.runbook()) {
+            if (file.has("diagnoses")) {
+                file.get("diagnoses").items().forEach(name -> all.add(load(name)));
+            }
+        }
+    }
+
+    /** Parses the profile's runbook and loads its diagnoses; throws {@link ProfileNode.Invalid} if either is invalid. */
+    public static void validate(Catalogue catalogue) {
+        var unusedRunbook = Runbook.of(catalogue);
+        var unusedDiagnoses = of(catalogue);
+    }
+
+    static Diagnoses of(Catalogue catalogue) {
+        return catalogue.parsed(Diagnoses.class, Diagnoses::new);
+    }
+
+    private static Diagnosis load(ProfileNode name) {
+        try {
+            return Class.forName(name.text(), false, Diagnosis.class.getClassLoader())
+                    .asSubclass(Diagnosis.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException | ClassCastException e) {
+            throw name.invalid("the name of a public Diagnosis class with a constructor without arguments");
+        }
+    }
+
+    /** Every hypothesis at this time, likely or not. */
+    List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Hypothesis> considered = new ArrayList<>();
+        for (Diagnosis diagnosis : all) {
+            diagnosis.consider(file, now).forEach(hypothesis -> considered.add(applyProfile(hypothesis, file, now)));
+        }
+        return considered;
+    }
+
+    private Hypothesis applyProfile(Hypothesis hypothesis, CaseFile file, Instant now) {
+        List<Fact> excluding = new ArrayList<>(hypothesis.excluding());
+        all.forEach(diagnosis -> excluding.addAll(diagnosis.excludes(hypothesis, file, now)));
+        MemberCase member = file.member(hypothesis.subject());
+        String cause = member == null ? hypothesis.cause() : file.runbook().causeFor(hypothesis.cause(), member.role());
+        return new Hypothesis(
+                cause,
+                hypothesis.subject(),
+                hypothesis.required(),
+                hypothesis.supporting(),
+                excluding,
+                cause.equals(hypothesis.cause()) ? hypothesis.next() : () -> Step.of(cause, member),
+                hypothesis.reach());
+    }
+}

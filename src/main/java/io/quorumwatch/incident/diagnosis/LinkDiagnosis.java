@@ -1,0 +1,173 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.CommitteeShape;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Whether single links between members are cut that are connected all the same, as far as those that answer show it. */
+final class LinkDiagnosis implements Diagnosis {
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        if (file.committee().size() - file.gone() < 2) {
+            return List.of();
+        }
+        CommitteeShape shape = file.shape();
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        if (areSeveral(file, now)) {
+            shape.missingEdges().forEach(link -> hypotheses.add(oneOfSeveral(file, shape.missingEdges(), link, now)));
+        } else {
+            hypotheses.add(onlyLink(file, shape, now));
+            if (missesMore(file, shape)) {
+                shape.missingEdges().forEach(link -> hypotheses.add(oneOfMore(link)));
+            }
+        }
+        return hypotheses;
+    }
+
+    /** Whether several links are missing, each by itself. */
+    static boolean areSeveral(CaseFile file, Instant now) {
+        return file.shape().known()
+                && file.shape().fragments() == null
+                && file.stands(Condition.PARTITION)
+                && file.missingEdges()
+                        .areSeveralByThemselves(file.plan().terms().pollEvery(), now);
+    }
+
+    /** Whether more is missing than one link, by the judge or by newer pages. */
+    private static boolean missesMore(CaseFile file, CommitteeShape shape) {
+        return shape.known()
+                && file.stands(Condition.PARTITION)
+                && (shape.missesMoreThanOneLink() || file.missingEdges().areSeveralOnPages());
+    }
+
+    /** A link that is still missing while others are, too: it is not over, and does not explain them. */
+    private static Hypothesis oneOfMore(String link) {
+        return new Hypothesis(
+                Cause.LINK_CUT,
+                link,
+                List.of(new Fact(Truth.UNKNOWN, () -> "whether " + link + " is an independent failure")),
+                List.of(),
+                List.of(new Fact(Truth.TRUE, () -> "other links are also down")),
+                () -> Step.of(Cause.LINK_CUT).with("link", link));
+    }
+
+    private static Hypothesis onlyLink(CaseFile file, CommitteeShape shape, Instant now) {
+        List<String> edges = shape.missingEdges();
+        boolean parted = shape.fragments() != null;
+        boolean known = shape.known();
+        boolean several = file.missingEdges().areSeveralOnPages();
+        boolean one = edges.size() == 1 && !parted && !several && !isBack(file, edges.get(0));
+        Fact edge = Fact.of(
+                Truth.seen(known, file.stands(Condition.PARTITION) && one),
+                () -> "exactly one link between reachable members is down: " + Fact.list(edges),
+                () -> whyNotOne(edges, several, parted),
+                () -> "which members are connected");
+        Fact connected = Fact.of(
+                Truth.seen(known, !parted),
+                () -> "the rest of the " + file.term("cluster") + " is connected",
+                () -> "the " + file.term("cluster") + " is partitioned",
+                () -> "whether the rest of the " + file.term("cluster") + " is connected");
+        String link = edges.size() == 1 ? edges.get(0) : null;
+        List<Fact> required = new ArrayList<>(List.of(edge, connected));
+        if (link != null) {
+            required.add(Fact.of(
+                    file.missingEdges().isNoRemainder(link, now),
+                    () -> "no other link failed with it",
+                    () -> "other links failed with it, and it may be the last to recover"));
+            boolean alone = file.missingEdges()
+                    .wouldOthersHaveFollowed(link, file.plan().terms().pollEvery());
+            required.add(Fact.of(
+                    alone ? Truth.TRUE : Truth.UNKNOWN,
+                    () -> "no other link of these members failed within the peer timeout",
+                    () -> "other links of these members are down",
+                    () -> "whether other links of these members will fail: the peer timeout has not passed yet"));
+        }
+        return linkCut(file, link, required, now);
+    }
+
+    private static String whyNotOne(List<String> edges, boolean severalOnPages, boolean parted) {
+        if (edges.isEmpty()) {
+            return "no single link is known to be down";
+        }
+        if (edges.size() > 1) {
+            return edges.size() + " links are down";
+        }
+        if (severalOnPages) {
+            return "the latest scrapes show that other links are also down";
+        }
+        return parted
+                ? "the failure is wider than the link " + edges.get(0)
+                : "the link " + edges.get(0) + " is up again";
+    }
+
+    /** One link of those that are missing while the others connect everybody. */
+    private static Hypothesis oneOfSeveral(CaseFile file, List<String> links, String link, Instant now) {
+        Fact missing =
+                new Fact(Truth.TRUE, () -> "only these links between reachable members are down: " + Fact.list(links));
+        return linkCut(file, link, List.of(missing), now);
+    }
+
+    /** The link is cut if these are true; null while no single one is known to be missing. */
+    private static Hypothesis linkCut(CaseFile file, @Nullable String link, List<Fact> missing, Instant now) {
+        List<Fact> required = new ArrayList<>(missing);
+        if (!wasThere(file, link)) {
+            // What was missing from the first look on may never have been made.
+            required.add(new Fact(
+                    Truth.UNKNOWN, () -> "whether the link was ever up (it has been down since monitoring began)"));
+        }
+        ends(file, link).stream()
+                .filter(end -> end.isReconnecting(now))
+                .map(end -> new Fact(
+                        Truth.UNKNOWN, () -> "whether the link is still forming now that " + end.name() + " is back"))
+                .forEach(required::add);
+        return new Hypothesis(
+                Cause.LINK_CUT,
+                link,
+                required,
+                List.of(Fact.of(
+                        file.committee().stream().allMatch(MemberCase::answers),
+                        () -> "both ends respond to scrapes",
+                        () -> "not all members respond to scrapes")),
+                List.of(NetworkDiagnosis.startedSplit(file, now)),
+                () -> Step.of(Cause.LINK_CUT).with("link", link == null ? "the link" : link),
+                Hypothesis.Reach.NETWORK);
+    }
+
+    /** Whether both ends of the link have been seen with it. */
+    private static boolean wasThere(CaseFile file, @Nullable String link) {
+        List<MemberCase> ends = ends(file, link);
+        return ends.size() == 2
+                && ends.get(0).membership().wasBondedTo(ends.get(1).membership());
+    }
+
+    /** Whether both ends name it by now; a judge repeats its evidence every few seconds. */
+    private static boolean isBack(CaseFile file, String link) {
+        List<MemberCase> ends = ends(file, link);
+        return ends.size() == 2
+                && Boolean.TRUE.equals(ends.get(0).linkedTo(ends.get(1)))
+                && Boolean.TRUE.equals(ends.get(1).linkedTo(ends.get(0)));
+    }
+
+    /** The members at the two ends of the link; fewer where they are not known. */
+    private static List<MemberCase> ends(CaseFile file, @Nullable String link) {
+        return link == null
+                ? List.of()
+                : Stream.of(link.split("->", 2))
+                        .map(file::member)
+                        .filter(Objects::nonNull)
+                        .toList();
+    }
+}

@@ -1,0 +1,92 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Members that count for the quorum but that the agent does not scrape. */
+final class MembershipDiagnosis implements Diagnosis {
+
+    private static final String NOT_STARTED = "voter-not-started";
+    private static final String UNMONITORED = "unmonitored-member-down";
+    private static final String DUPLICATE = "duplicate-address";
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        ClusterState state = file.state();
+        List<ObservedMember> responding =
+                state.members().stream().filter(ObservedMember::up).toList();
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        if (state.membership().votes() <= state.membership().voters().size()) {
+            return hypotheses;
+        }
+        List<Fact> duplicates = new ArrayList<>();
+        new TreeMap<>(state.membership().duplicates()).forEach((duplicate, original) -> {
+            Fact same = new Fact(
+                    Truth.TRUE,
+                    () -> "the addresses of " + duplicate + " and " + original
+                            + " lead to the same member, so one member is not monitored");
+            duplicates.add(same);
+            hypotheses.add(new Hypothesis(
+                    DUPLICATE,
+                    null,
+                    List.of(same),
+                    List.of(),
+                    List.of(),
+                    () -> new Step(DUPLICATE, duplicate, Map.of("original", original))));
+        });
+        responding.stream()
+                .flatMap(MembershipDiagnosis::possibleVoters)
+                .distinct()
+                .sorted()
+                .filter(id -> state.resolve(id) == null
+                        && responding.stream()
+                                .noneMatch(member -> member.links().getOrDefault(id, false)))
+                .forEach(id -> hypotheses.add(missing(file, responding, id, duplicates)));
+        return hypotheses;
+    }
+
+    private static Stream<String> possibleVoters(ObservedMember member) {
+        List<MemberStatus.Peer> listed = member.status().members();
+        return listed == null
+                ? member.status().knownIds().stream()
+                : listed.stream().filter(peer -> !peer.learner()).map(MemberStatus.Peer::id);
+    }
+
+    private static Hypothesis missing(
+            CaseFile file, List<ObservedMember> responding, String id, List<Fact> duplicates) {
+        Optional<MemberStatus.Peer> entry = responding.stream()
+                .flatMap(member -> Stream.ofNullable(member.status().members()))
+                .flatMap(List::stream)
+                .filter(peer -> peer.id().equals(id))
+                .findFirst();
+        boolean started = entry.map(MemberStatus.Peer::started)
+                .orElseGet(() ->
+                        responding.stream().anyMatch(member -> member.links().containsKey(id)));
+        Fact absent = new Fact(
+                Truth.TRUE,
+                () -> "the " + file.term("cluster") + " has a member " + id + " that is not monitored, and no member "
+                        + (started ? "has" : "has had") + " a " + file.term("link") + " to it");
+        List<Fact> supporting = new ArrayList<>(duplicates);
+        entry.ifPresent(peer -> supporting.add(new Fact(
+                Truth.TRUE, () -> "the member list shows " + id + (started ? " as " + peer.name() : " as unstarted"))));
+        String cause = started ? UNMONITORED : NOT_STARTED;
+        Step step = Step.of(cause, file.member(responding.get(0).name()))
+                .with("id", id)
+                .with("votes", file.state().membership().votes());
+        return new Hypothesis(cause, null, List.of(absent), supporting, List.of(), () -> step);
+    }
+}

@@ -1,0 +1,200 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.CommitteeShape;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.LinkHistory;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.MissingEdges;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Whether the network between members is parted, as far as those that answer show it. */
+final class NetworkDiagnosis implements Diagnosis {
+
+    private static final Set<String> LINKS_DOWN = Set.of(Cause.NETWORK_PARTITION, Cause.LINK_CUT, Cause.LINK_ONE_WAY);
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        return file.committee().size() - file.gone() < 2
+                ? List.of()
+                : List.of(partition(file, file.shape(), LinkDiagnosis.areSeveral(file, now), now));
+    }
+
+    private static Hypothesis partition(CaseFile file, CommitteeShape shape, boolean linksOnly, Instant now) {
+        boolean known = shape.known();
+        String fragments = shape.fragments();
+        List<String> edges = shape.missingEdges();
+        // The judge repeats its evidence every few seconds: of what begins with one link, newer pages show more.
+        boolean grows = edges.size() == 1
+                && file.missingEdges().areSeveralOnPages()
+                && file.missingEdges().isNoRemainder(edges.get(0), now);
+        String alone = grows ? file.missingEdges().aloneOnPages() : null;
+        boolean parted = file.stands(Condition.PARTITION) && (fragments != null || alone != null);
+        boolean inPart =
+                known && !linksOnly && file.stands(Condition.PARTITION) && !parted && (edges.size() > 1 || grows);
+        // Where counts of bonds fit several shapes, what the sides do tells that there are two.
+        boolean twoSides = inPart && file.stands(Condition.HISTORY_DIVERGING);
+        Fact apart = Fact.of(
+                inPart && !twoSides ? Truth.UNKNOWN : Truth.seen(known, parted || twoSides),
+                () -> fragments != null
+                        ? "the " + file.term("cluster") + " is split into partitions: " + fragments
+                        : twoSides
+                                ? "links are down, and members are committing independently"
+                                : alone + " has no " + file.term("link") + " to any other reachable member",
+                () -> "all reachable members are connected",
+                () -> inPart
+                        ? "whether a partition is forming: " + Fact.list(edges)
+                                + (edges.size() > 1
+                                        ? " are down, but other links still connect the members"
+                                        : " is down, and the latest scrapes show more links down")
+                        : "which members are connected");
+        List<String> hidden = file.committee().stream()
+                .filter(member -> !member.answers() && !member.gone() && mayConnect(file, shape, member))
+                .map(MemberCase::name)
+                .toList();
+        Fact answering = Fact.of(
+                hidden.isEmpty() ? Truth.TRUE : parted ? Truth.UNKNOWN : Truth.FALSE,
+                () -> file.committee().stream().anyMatch(member -> !member.answers() && !member.gone())
+                        ? "no unreachable member connects the partitions"
+                        : file.gone() == 0
+                                ? "all members respond to scrapes"
+                                : "all running members respond to scrapes",
+                () -> "not all members respond to scrapes",
+                () -> "the partition of " + Fact.list(hidden) + " (not responding to scrapes)");
+        List<String> leaders = file.leaders();
+        Fact leads = Fact.of(
+                leaders.size() != 1,
+                () -> leaders.isEmpty()
+                        ? "there is no " + file.term("leader")
+                        : "several members claim to be " + file.term("leader") + ": " + Fact.list(leaders),
+                () -> "there is one " + file.term("leader") + ": " + Fact.list(leaders));
+        Fact loss = Fact.of(
+                file.stands(Condition.HISTORY_DIVERGING),
+                () -> "both sides are still committing",
+                () -> "at most one side is committing");
+        List<Fact> required = new ArrayList<>(known ? List.of(apart, answering) : List.of(apart, answering, leads));
+        List<String> back = backAndNotBondedAgain(file, now);
+        if (!back.isEmpty()) {
+            required.add(new Fact(
+                    Truth.UNKNOWN,
+                    () -> "whether " + Fact.list(back)
+                            + " only needs time to reconnect: all other members are connected"));
+        }
+        // A member that does not respond may be on the same side.
+        String cutOff =
+                file.committee().stream().allMatch(member -> member.answers() || member.gone()) ? shape.cutOff() : null;
+        List<Fact> supporting = new ArrayList<>(List.of(leads, loss));
+        if (file.commitsNeedMajority()) {
+            // One leader and one committing side are what such a system shows in every partition.
+            supporting.removeIf(fact -> !fact.isTrue());
+            if (parted) {
+                supporting.add(new Fact(
+                        Truth.TRUE,
+                        () -> cutOff == null
+                                ? "no " + file.term("link") + " crosses between the partitions"
+                                : cutOff + " is cut off from all other members"));
+            }
+        }
+        return new Hypothesis(
+                Cause.NETWORK_PARTITION,
+                null,
+                required,
+                supporting,
+                List.of(startedSplit(file, now), passesOn(file, known)),
+                () -> new Step(
+                        Cause.NETWORK_PARTITION,
+                        cutOff,
+                        Map.of(
+                                "sides", sides(file, shape, inPart, twoSides),
+                                "cut_off", cutOff != null,
+                                "majority", hasMajoritySide(file, shape))),
+                Hypothesis.Reach.NETWORK);
+    }
+
+    private static boolean hasMajoritySide(CaseFile file, CommitteeShape shape) {
+        return shape.largestPart(file.state().membership().voters()) >= file.majority();
+    }
+
+    /** Whether members of two fragments may have a bond to this one, so that they are not parted at all. */
+    private static boolean mayConnect(CaseFile file, CommitteeShape shape, MemberCase hidden) {
+        List<List<String>> parts = shape.parts();
+        return parts.isEmpty()
+                || parts.stream()
+                                .filter(part -> part.stream()
+                                        .map(file::member)
+                                        .anyMatch(member ->
+                                                member == null || !Boolean.FALSE.equals(member.linkedTo(hidden))))
+                                .count()
+                        > 1;
+    }
+
+    /** Between whom to look. */
+    private static String sides(CaseFile file, CommitteeShape shape, boolean inPart, boolean twoSides) {
+        List<String> leaders = file.leaders();
+        if (twoSides && leaders.size() > 1) {
+            return "sides that " + Fact.list(leaders) + " lead";
+        }
+        if (inPart) {
+            return "ends of " + Fact.list(shape.missingEdges());
+        }
+        return shape.fragments() == null ? "members" : "partitions " + shape.fragments();
+    }
+
+    /** The members that came back recently, if all other members are connected to each other. */
+    private static List<String> backAndNotBondedAgain(CaseFile file, Instant now) {
+        List<String> back = new ArrayList<>();
+        List<MemberCase> others = new ArrayList<>();
+        for (MemberCase member : file.committee()) {
+            if (member.isReconnecting(now)) {
+                back.add(member.name());
+            } else if (member.answers()) {
+                others.add(member);
+            }
+        }
+        boolean restarted = file.committee().stream()
+                .filter(member -> back.contains(member.name()))
+                .allMatch(member -> member.starts().after(now.minus(MissingEdges.BONDS_AGAIN)) > 0);
+        boolean whole = (restarted || others.size() > back.size())
+                && others.stream().allMatch(other -> other.signal(Signal.BONDS) >= others.size() - 1);
+        return whole ? back : List.of();
+    }
+
+    /** Where no bond can be seen, and a member is stuck on its way to or from the lead, nobody leads for that. */
+    private static Fact passesOn(CaseFile file, boolean bondsKnown) {
+        return Fact.of(
+                !bondsKnown && file.stands(Condition.LEAD_CHANGE_STUCK),
+                () -> "a member is stuck in a leadership change",
+                () -> "no member is stuck in a leadership change");
+    }
+
+    /** Whether the hypothesis is about links that are down, and another cause accounts for all of those. */
+    static boolean restsOnlyOn(Hypothesis hypothesis, CaseFile file, Predicate<LinkHistory> accounted) {
+        String subject = hypothesis.subject();
+        if (!LINKS_DOWN.contains(hypothesis.cause())) {
+            return false;
+        }
+        List<LinkHistory> links = file.links().stream()
+                .filter(link -> subject == null || link.isNamed(subject))
+                .toList();
+        return links.stream().anyMatch(accounted)
+                && links.stream().filter(LinkHistory::isDown).allMatch(accounted);
+    }
+
+    static Fact startedSplit(CaseFile file, Instant now) {
+        return Fact.of(
+                file.beginning().stillApart(now),
+                () -> "the members have not all connected since they started",
+                () -> "the members were connected earlier");
+    }
+}

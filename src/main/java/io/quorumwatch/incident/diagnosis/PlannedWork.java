@@ -1,0 +1,158 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.Audience;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The work that is declared on one cluster at one time, and which of its troubles are part of that. Whoever works on members is expected to
+ * leave the cluster as a whole working, unless an outage is declared: that one does not page of those members, of elections, of bonds to them
+ * and of rounds that wait for them alone, and still pages when the majority is lost. What loses data or is for others than those on call is
+ * never part of it. Pure.
+ */
+public final class PlannedWork {
+
+    private final CaseFile file;
+    private final List<Maintenance> underWay;
+
+    private PlannedWork(CaseFile file, List<Maintenance> underWay) {
+        this.file = file;
+        this.underWay = underWay;
+    }
+
+    /** What has begun by then and need not be over. */
+    public static PlannedWork at(CaseFile file, Instant now) {
+        return new PlannedWork(
+                file,
+                file.maintenance().stream()
+                        .filter(work -> work.hasBegun(now) && !work.isOver(now))
+                        .toList());
+    }
+
+    /**
+     * Whether the verdict tells of nothing but that work; unknown where it does not name what is missing, as a judge does that has just begun
+     * to look or has just seen that all is well: then what was so before is so still.
+     */
+    public Truth includes(Verdict verdict) {
+        Truth included = Truth.FALSE;
+        for (Maintenance work : underWay) {
+            Truth part = includes(work, verdict);
+            if (part == Truth.TRUE) {
+                return part;
+            }
+            included = part == Truth.UNKNOWN ? part : included;
+        }
+        return included;
+    }
+
+    private Truth includes(Maintenance work, Verdict verdict) {
+        if (verdict.severity() == Severity.CRITICAL || !canInclude(file, verdict.condition())) {
+            return Truth.FALSE;
+        }
+        boolean ofEverybody = work.members().isEmpty();
+        boolean ofAnother = verdict.subject() != null && !ofEverybody && !names(verdict.subject(), work.members());
+        if (verdict.subject() != null && !ofAnother) {
+            return Truth.TRUE;
+        }
+        boolean anothersOwn = ofAnother && !file.runbook().isShared(verdict.condition());
+        if (anothersOwn || work.outage() || !verdict.severity().pages()) {
+            return Truth.of(!anothersOwn);
+        }
+        Condition condition = Condition.ofKey(verdict.condition());
+        return ofEverybody || condition == null ? Truth.FALSE : isOfThoseAlone(condition, verdict, work.members());
+    }
+
+    /** Whether a maintenance window can cover the condition: it is for the on-call audience and does not put data at risk. */
+    static boolean canInclude(CaseFile file, String key) {
+        ConditionSpec condition = file.plan().condition(key);
+        return condition != null
+                && condition.audience() == Audience.ON_CALL
+                && condition.loudest() != Severity.CRITICAL
+                && !file.runbook().isDataAtRisk(key);
+    }
+
+    /** Whether the verdict is about this member, or a link of its. */
+    static boolean isAbout(Verdict verdict, String member) {
+        return verdict.subject() != null && names(verdict.subject(), Set.of(member));
+    }
+
+    private static boolean names(String subject, Set<String> members) {
+        for (String part : subject.split("->", 2)) {
+            if (members.contains(part)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether all that the judge finds missing is these members, or bonds to them. */
+    private Truth isOfThoseAlone(Condition condition, Verdict verdict, Set<String> members) {
+        return switch (condition) {
+            case WATCHER_BLIND -> {
+                List<String> unseen = verdict.texts("unseen");
+                yield unseen.isEmpty() ? Truth.UNKNOWN : Truth.of(members.containsAll(unseen));
+            }
+            case BOND_MISSING ->
+                verdict.evidence().get("missing") instanceof Number missing && missing.intValue() > 0
+                        ? Truth.of(missing.intValue() <= lacked(members))
+                        : Truth.UNKNOWN;
+            case PARTITION -> isTheirs(verdict, members);
+            case ROUND_STALL, PARTICIPANTS_ZERO -> Truth.of(roundsWaitFor(members));
+            default -> Truth.FALSE;
+        };
+    }
+
+    /** How many of them do not answer, or lack bonds themselves. */
+    private long lacked(Set<String> members) {
+        return members.stream()
+                .map(file::member)
+                .filter(member ->
+                        member != null && (!member.answers() || file.stands(Condition.BOND_MISSING, member.name())))
+                .count();
+    }
+
+    /** Whether the others are connected with one another. */
+    private static Truth isTheirs(Verdict partition, Set<String> members) {
+        if (partition.evidence().get("fragment_members") instanceof Collection<?> parts && !parts.isEmpty()) {
+            return Truth.of(parts.stream()
+                            .filter(part -> !(part instanceof Collection<?> names) || !members.containsAll(names))
+                            .count()
+                    <= 1);
+        }
+        if (partition.evidence().get("fragments") != null) {
+            return Truth.FALSE;
+        }
+        List<String> missing = partition.texts("missing_edges");
+        return missing.isEmpty() ? Truth.UNKNOWN : Truth.of(missing.stream().allMatch(edge -> names(edge, members)));
+    }
+
+    /** Whether these are the only members that rounds depend on and that are down or starting. */
+    private boolean roundsWaitFor(Set<String> members) {
+        Verdict partition = file.verdicts().of(Condition.PARTITION, null);
+        if (partition != null && file.stands(Condition.PARTITION) && isTheirs(partition, members) != Truth.TRUE) {
+            return false;
+        }
+        boolean waits = false;
+        for (MemberCase member : file.members()) {
+            if (members.contains(member.name())) {
+                boolean begins = member.starts().last() != null && member.startOverAt() == null;
+                waits |= !member.answers() || begins;
+            } else if (!member.answers()
+                    && (member.inCommittee()
+                            || file.runbook().isSharedWith(Condition.ROUND_STALL.key(), member.role()))) {
+                return false;
+            }
+        }
+        return waits;
+    }
+}

@@ -1,0 +1,66 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.desk.evidence.Bonds;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Duration;
+import java.time.Instant;
+
+/** What several diagnoses of processes have in common. */
+public final class ProcessFacts {
+
+    /** What happened longer ago is no part of an incident. */
+    public static final Duration RECENT = Duration.ofMinutes(5);
+
+    /** Members need about 6 s to join when all is well (facts/mosaik.md 10.2). */
+    public static final Duration JOINS_WITHIN = Duration.ofSeconds(15);
+
+    private ProcessFacts() {}
+
+    /**
+     * Whether the member does not run: its port refuses; or its peers have lost it, and somebody else takes its connections, or its name is
+     * gone, as a container's is when it ends.
+     */
+    public static boolean isGone(CaseFile file, MemberCase member) {
+        return member.gone() || (mayBeGone(member) && Bonds.lostTo(file, member).isTrue());
+    }
+
+    /** Whether it may have ended, as far as that shows without its peers. */
+    static boolean mayBeGone(MemberCase member) {
+        return member.look().mayBeAStandIn() || lostItsName(member);
+    }
+
+    /** Whether its name led to it before, and is not known any more. */
+    static boolean lostItsName(MemberCase member) {
+        return member.look().failure() == ScrapeFailure.DNS && member.page() != null;
+    }
+
+    static Fact answersUnusably(MemberCase member) {
+        return Fact.of(
+                member.look().isUnusable(),
+                () -> member.name() + " responds, but the response is unusable: "
+                        + member.look().failureText(),
+                () -> member.name() + " sends no unusable response");
+    }
+
+    /** Whether all members were silent, and those that have just come back were paused and not merely unreachable. */
+    static Fact allWerePaused(CaseFile file, Instant now) {
+        Instant recently = now.minus(file.plan().staleAfter());
+        boolean paused = file.committee().stream().anyMatch(MemberCase::answers)
+                && file.committee().stream()
+                        .allMatch(member -> member.look().isSilent() || member.resumedAfter(recently));
+        return new Fact(
+                Truth.of(paused),
+                () -> "the activity counters of the members barely moved while they were not responding");
+    }
+
+    static Fact refusing(MemberCase member) {
+        return Fact.of(
+                member.gone(),
+                () -> member.name() + " refuses connections",
+                () -> member.name() + " accepts connections");
+    }
+}

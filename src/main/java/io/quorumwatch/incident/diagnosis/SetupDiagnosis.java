@@ -1,0 +1,118 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.Bonds;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Mistakes in the agent's own configuration: no members, or the wrong profile, address, scheme, path or credentials. */
+final class SetupDiagnosis implements Diagnosis {
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        if (file.members().isEmpty()) {
+            return List.of(noMembers(file.plan().cluster().discover()));
+        }
+        return file.members().stream()
+                .flatMap(member -> diagnose(file, member, now).stream())
+                .toList();
+    }
+
+    private static Hypothesis noMembers(@Nullable DiscoverConfig discover) {
+        List<String> sources = new ArrayList<>(discover == null ? List.of() : discover.fileSd());
+        if (discover != null && discover.dnsName() != null) {
+            sources.add(discover.dnsName());
+        }
+        // Only the member limit can leave a cluster without discovery empty.
+        Step step = sources.isEmpty()
+                ? Step.of("no-members.limit")
+                : Step.of(Cause.NO_MEMBERS).with("sources", String.join(", ", sources));
+        return proven(Cause.NO_MEMBERS, "the agent has no members to scrape", step);
+    }
+
+    private static Optional<Hypothesis> diagnose(CaseFile file, MemberCase member, Instant now) {
+        if (lacksMetrics(file, member) && nothingFitsTheProfile(file)) {
+            Fact lacking = new Fact(
+                    Truth.TRUE,
+                    () -> member.name() + " responds without the leader metrics of profile "
+                            + file.plan().cluster().profile());
+            return Optional.of(new Hypothesis(
+                    Cause.WRONG_PROFILE,
+                    member.name(),
+                    List.of(lacking),
+                    List.of(),
+                    List.of(),
+                    () -> Step.of("wrong-profile.unknown", member)));
+        }
+        String failure =
+                "scraping " + member.name() + " fails: " + member.look().failureText();
+        String profile = member.look().otherProfile();
+        if (profile != null) {
+            Step step = file.members().stream().anyMatch(other -> other.page() != null)
+                    ? Step.of("wrong-profile.member", member)
+                    : Step.of(Cause.WRONG_PROFILE, member);
+            return Optional.of(proven(Cause.WRONG_PROFILE, failure, step.with("profile", profile)));
+        }
+        if (member.look().failure() == ScrapeFailure.UNAUTHORIZED) {
+            return Optional.of(
+                    proven(Cause.CREDENTIALS_REJECTED, failure, Step.of(Cause.CREDENTIALS_REJECTED, member)));
+        }
+        if (member.look().asksForClientCertificate()) {
+            return Optional.of(proven(
+                    Cause.CLIENT_CERTIFICATE_REQUIRED, failure, Step.of(Cause.CLIENT_CERTIFICATE_REQUIRED, member)));
+        }
+        // A URL that has worked before is not mistyped.
+        if (member.page() != null) {
+            return Optional.empty();
+        }
+        if (member.look().suggestsOtherScheme() && !ProcessFacts.isGone(file, member)) {
+            return Optional.of(proven(Cause.WRONG_SCHEME, failure, Step.of(Cause.WRONG_SCHEME, member)));
+        }
+        if (member.gone() && Bonds.keptTo(file, member, now)) {
+            String evidence = failure + ", but its peers have " + file.term("links") + " to every member";
+            return Optional.of(proven(Cause.WRONG_ADDRESS, evidence, Step.of(Cause.WRONG_ADDRESS, member)));
+        }
+        if (member.look().isWrongEndpoint()) {
+            URI url = member.member().metrics();
+            boolean slash = url != null && url.getRawPath().endsWith("/");
+            return Optional.of(proven(
+                    Cause.WRONG_URL, failure, Step.of(slash ? "wrong-url.trailing-slash" : Cause.WRONG_URL, member)));
+        }
+        return Optional.empty();
+    }
+
+    /** A member that has yet to join lacks the same metrics, as does a whole cluster that is waiting for its universe. */
+    private static boolean nothingFitsTheProfile(CaseFile file) {
+        return file.plan().universe() == null
+                && file.members().stream()
+                        .noneMatch(member -> member.membership().everInGroup());
+    }
+
+    private static boolean lacksMetrics(CaseFile file, MemberCase member) {
+        return member.answers()
+                && member.inCommittee()
+                && !member.membership().everInGroup()
+                && member.group() == null
+                && Double.isNaN(member.signal(Signal.LEADS))
+                && file.plan().timing(Condition.LEADER_ABSENT) != null;
+    }
+
+    private static Hypothesis proven(String cause, String evidence, Step step) {
+        List<Fact> proof = List.of(new Fact(Truth.TRUE, () -> evidence));
+        return new Hypothesis(cause, step.member(), proof, proof, List.of(), () -> step);
+    }
+}

@@ -1,0 +1,161 @@
+package io.quorumwatch.incident.diagnosis;
+
+import static io.quorumwatch.desk.evidence.Fact.time;
+
+import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.Bonds;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Processes that are there and do not answer as they should: frozen, starved. */
+final class StandstillDiagnosis implements Diagnosis {
+
+    /** Stopping to answer so often within {@link ProcessFacts#RECENT} is no single freeze. */
+    private static final int BURSTS = 3;
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        for (MemberCase member : file.members()) {
+            hypotheses.add(frozen(file, member, now));
+            hypotheses.add(starved(file, member, now));
+        }
+        return hypotheses;
+    }
+
+    private static Hypothesis frozen(CaseFile file, MemberCase member, Instant now) {
+        String name = member.name();
+        boolean hung = file.stands(Condition.MEMBER_HUNG, name);
+        Instant stuck = member.stuckSince();
+        Fact still = Fact.of(
+                Truth.seen(member.looked(), member.look().isSilent() || hung || stuck != null),
+                () -> stuck != null
+                        ? name + " responds, but its " + file.term("index") + " has not advanced since " + time(stuck)
+                                + " while a connected peer's has"
+                        : hung
+                                ? name + " responds, but its activity counters do not change"
+                                : name
+                                        + (member.look().reachesNobody()
+                                                ? " has been unreachable since "
+                                                : " has not responded since ")
+                                        + time(member.outage().failsSoSince()),
+                () -> name + " responds and makes progress",
+                () -> name + " has not been scraped yet");
+        Fact paused = ProcessFacts.allWerePaused(file, now);
+        List<Fact> required = new ArrayList<>(List.of(member.inCommittee() && paused.isTrue() ? paused : still));
+        if (!hung && Starting.concerns(member)) {
+            required.add(Starting.isOver(file, member, now));
+        }
+        if (!hung && file.nobodyAnswers() && file.members().size() > 1) {
+            required.add(new Fact(
+                    Truth.UNKNOWN, () -> "whether the fault is with " + name + " or the agent: no member responds"));
+        }
+        boolean tooEarly = !hung && Bonds.keptSoFar(file, member, now);
+        if (tooEarly) {
+            required.add(Bonds.peersWillTell(file, member));
+        }
+        return new Hypothesis(
+                Cause.MEMBER_FROZEN,
+                name,
+                required,
+                stuck == null && member.inCommittee() ? List.of(Bonds.lostTo(file, member)) : List.of(),
+                List.of(
+                        burstsFact(member, now),
+                        worksOn(member),
+                        ProcessFacts.answersUnusably(member),
+                        answersItsPeers(file, member, now)),
+                () -> wake(member, tooEarly));
+    }
+
+    private static Step wake(MemberCase member, boolean tooEarly) {
+        if (member.look().reachesNobody()) {
+            return Step.of("member-frozen.unreachable", member);
+        }
+        return Step.of(tooEarly ? "member-frozen.unconfirmed" : Cause.MEMBER_FROZEN, member);
+    }
+
+    /** Whoever stands still, or hardly gets to run, answers nobody. */
+    private static Fact answersItsPeers(CaseFile file, MemberCase member, Instant now) {
+        return Fact.of(
+                member.look().isSilent() && Bonds.keptTo(file, member, now),
+                () -> "its peers have kept their " + file.term("links") + " to " + member.name()
+                        + ", so it responds to them",
+                () -> "its peers have not kept their " + file.term("links") + " to " + member.name() + " for long");
+    }
+
+    /** A process that stands still writes nothing; what it had written before may be read a little later. */
+    private static Fact worksOn(MemberCase member) {
+        Instant line = member.log().lastLine();
+        boolean wrote = member.worksSilently();
+        return Fact.of(
+                Truth.seen(member.log().followed() || wrote, wrote),
+                () -> member.name() + " was still logging at " + time(line),
+                () -> member.name() + " has logged nothing since it stopped responding",
+                () -> "whether " + member.name() + " is still logging (its log is not read)");
+    }
+
+    private static Fact burstsFact(MemberCase member, Instant now) {
+        long breaks = member.breaks().after(inThisLife(member, now));
+        if (breaks >= BURSTS && member.interruptions().isOver(now)) {
+            return new Fact(
+                    Truth.FALSE,
+                    () -> member.name() + " has responded normally since "
+                            + time(member.interruptions().endedAt()));
+        }
+        return Fact.of(
+                breaks >= BURSTS,
+                () -> member.name() + " stopped responding " + breaks + " times in 5 min and recovered in between",
+                () -> member.name() + " stopped responding " + breaks + " times in 5 min");
+    }
+
+    /** Since when it has had the chance to answer in bursts: how its process before ended is another matter. */
+    private static Instant inThisLife(MemberCase member, Instant now) {
+        Instant recent = now.minus(ProcessFacts.RECENT);
+        Instant start = member.starts().last();
+        return start != null && start.isAfter(recent) ? start : recent;
+    }
+
+    /** It works, but answers late: in bursts, or not in time for any look while its log goes on. */
+    private static Fact late(CaseFile file, MemberCase member, Instant now) {
+        Fact bursts = burstsFact(member, now);
+        if (bursts.isTrue() || !member.look().isSilent()) {
+            return bursts;
+        }
+        Fact peers = answersItsPeers(file, member, now);
+        return peers.isTrue() ? peers : worksOn(member);
+    }
+
+    private static Hypothesis starved(CaseFile file, MemberCase member, Instant now) {
+        Instant silent = member.look().isSilent() ? member.failingSince() : null;
+        Instant trouble = silent == null ? inThisLife(member, now) : silent;
+        boolean answersItsPeers = answersItsPeers(file, member, now).isTrue();
+        Fact noRestart = Starting.concerns(member) && !answersItsPeers
+                ? Starting.isOver(file, member, now)
+                : Fact.of(
+                        member.starts().after(trouble) == 0,
+                        () -> member.name() + " did not restart in that time",
+                        () -> member.name() + " restarted in that time");
+        boolean missed = member.events().recently(EventKind.BOND_SILENT, now, ProcessFacts.RECENT);
+        return new Hypothesis(
+                Cause.MEMBER_STARVED,
+                member.name(),
+                List.of(late(file, member, now), noRestart),
+                List.of(Fact.of(
+                        Truth.seen(file.anyLogFollowed() || missed, missed),
+                        () -> "peers missed heartbeats of " + member.name(),
+                        () -> "no log shows missed heartbeats of " + member.name(),
+                        () -> "whether peers missed heartbeats of " + member.name() + " (no log is read)")),
+                List.of(ProcessFacts.refusing(member)),
+                () -> Step.of(answersItsPeers ? "member-starved.hidden" : Cause.MEMBER_STARVED, member),
+                Hypothesis.Reach.ALL.during(member.interruptions()));
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.catalogue.runbook.Remedy;
+import io.quorumwatch.catalogue.runbook.StepTemplate;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Selects the alternative of a remedy whose preconditions hold now, and fills in its placeholders. */
+final class StepRenderer {
+
+    private final CaseFile file;
+    private final Preconditions preconditions;
+    private final Set<String> templates = new HashSet<>();
+
+    StepRenderer(CaseFile file, Instant now) {
+        this.file = file;
+        preconditions = new Preconditions(file, now);
+    }
+
+    /** The remedy of the step, of its key without the variant, or the general one. */
+    Remedy select(Step step) {
+        return find(step.remedy(), step)
+                .or(() -> find(step.remedy().split("\\.", 2)[0], step))
+                .or(() -> find(Cause.UNKNOWN, step))
+                .orElseThrow();
+    }
+
+    String render(Step step) {
+        return render(select(step), step);
+    }
+
+    /** The text of a note or warning; empty if the runbook has none that applies. */
+    String optional(Step step) {
+        return find(step.remedy(), step).map(remedy -> render(remedy, step)).orElse("");
+    }
+
+    /** The templates rendered so far. */
+    Set<String> templates() {
+        return templates;
+    }
+
+    /** Whether the text could have been rendered from a destructive remedy. */
+    boolean mayBeDestructive(String text) {
+        return file.runbook().mayBeDestructive(text);
+    }
+
+    private Optional<Remedy> find(String key, Step step) {
+        return file.runbook().remedies().getOrDefault(key, List.of()).stream()
+                .filter(remedy -> preconditions.allow(remedy, step))
+                .findFirst();
+    }
+
+    private String render(Remedy remedy, Step step) {
+        templates.add(remedy.template());
+        List<String> leaders = file.leaders();
+        String leader = leaders.size() == 1 ? leaders.get(0) : null;
+        MemberConfig member = Stream.of(
+                        Stream.ofNullable(file.member(step.member())),
+                        Stream.ofNullable(file.member(leader)),
+                        file.committee().stream(),
+                        file.members().stream())
+                .flatMap(members -> members)
+                .map(MemberCase::member)
+                .findFirst()
+                .orElseGet(() -> new MemberConfig("the member", "", null, MemberConfig.Access.PLAIN, null));
+        Map<String, Object> details = new HashMap<>(step.details());
+        details.putIfAbsent("condition", step.remedy());
+        MemberCase target = file.member(step.member());
+        if (target != null && remedy.destructive()) {
+            preconditions.healthyPeers(target).stream()
+                    .findFirst()
+                    .ifPresent(peer -> details.put("healthy_member", peer.name()));
+            Optional.ofNullable(target.page())
+                    .map(MemberReading::identity)
+                    .ifPresent(id -> details.put("identity", id));
+        }
+        return new StepTemplate(file.plan(), member, leader, details).render(step.remedy(), remedy.template());
+    }
+}

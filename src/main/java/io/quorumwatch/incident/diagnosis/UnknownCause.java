@@ -1,0 +1,97 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.Bonds;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** What to report for conditions that no cause explains: what was observed, and where to start investigating. */
+final class UnknownCause {
+
+    private UnknownCause() {}
+
+    static Candidate of(CaseFile file, List<Verdict> unexplained) {
+        List<String> observed = new ArrayList<>();
+        for (Verdict verdict : unexplained) {
+            String message = verdict.text("says");
+            observed.add(ConditionDiagnosis.name(verdict) + " since " + Fact.time(verdict.since())
+                    + (message == null ? "" : ": " + message));
+            MemberCase member = file.member(verdict.subject());
+            if (member != null && member.look().failure() != null) {
+                observed.add(scrapeFailure(file, member));
+            }
+            String phase = verdict.text("waiting_for");
+            if (phase != null) {
+                List<String> late = lateMembers(verdict);
+                observed.add(
+                        "the last round is waiting for: " + phase + (late.isEmpty() ? "" : " from " + Fact.list(late)));
+            }
+        }
+        Evidence evidence = new Evidence(observed, List.of(), List.of("no cause in the runbook matches the evidence"));
+        return new Candidate(
+                new Candidate.CauseId(Cause.UNKNOWN, null),
+                Candidate.Status.UNKNOWN,
+                Likelihood.POSSIBLE,
+                evidence,
+                step(file, unexplained),
+                unexplained,
+                Hypothesis.Reach.ALL);
+    }
+
+    private static String scrapeFailure(CaseFile file, MemberCase member) {
+        if (member.look().isUnusable()) {
+            return ProcessFacts.answersUnusably(member).text();
+        }
+        return "scraping " + member.name() + " fails: " + member.look().failureText()
+                + (Bonds.backTo(member) ? ", but all peers have " + file.term("links") + " to it" : "");
+    }
+
+    static List<String> lateMembers(Verdict verdict) {
+        return verdict.texts("late_members");
+    }
+
+    /** The specific step of the most severe condition that has one, or else a general one. */
+    static Step step(CaseFile file, List<Verdict> conditions) {
+        List<Verdict> sorted = conditions.stream()
+                .sorted(new CauseGraph(file).mostSevereFirst())
+                .toList();
+        for (Verdict verdict : sorted) {
+            MemberCase member = file.member(verdict.subject());
+            if (file.runbook().isSelfExplanatory(verdict.condition())) {
+                return Step.about(verdict.condition(), verdict);
+            }
+            if (member != null && member.look().isUnusable()) {
+                return Step.of(
+                        member.look().failure() == ScrapeFailure.TLS ? "unknown.tls" : "unknown.bad-response", member);
+            }
+            if (member != null && Bonds.backTo(member)) {
+                return Step.of("unknown.moved", member);
+            }
+            if (member != null && Starting.concerns(member)) {
+                return Step.of("unknown.unreachable", member);
+            }
+            if (!lateMembers(verdict).isEmpty()) {
+                return new Step(
+                        "unknown.late-member", lateMembers(verdict).get(0), Map.of("condition", verdict.condition()));
+            }
+        }
+        for (Verdict verdict : sorted) {
+            if (Condition.MEMBER_NOT_SERVING.isOf(verdict)) {
+                return Step.about("unknown.not-serving", verdict);
+            }
+        }
+        return sorted.isEmpty()
+                ? Step.of("unknown.recovering")
+                : Step.about(Cause.UNKNOWN, sorted.get(0))
+                        .with("condition", sorted.get(0).condition());
+    }
+}

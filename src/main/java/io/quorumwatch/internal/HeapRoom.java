@@ -1,0 +1,24 @@
+package io.quorumwatch.internal;
+
+/** Estimates how many members fit into a heap, so that the agent can warn before it runs out of memory. */
+public final class HeapRoom {
+
+    private static final long MEGABYTE = 1024 * 1024;
+
+    /** The state of one etcd member, its share of a /metrics response, and headroom for the garbage collector. */
+    private static final long MEMBER_BYTES = 160 * 1024;
+
+    private static final long BASE_BYTES = 64 * MEGABYTE;
+
+    private HeapRoom() {}
+
+    /** Returns the number of members that fit into a heap of this maximum size. */
+    public static long members(long heapBytes) {
+        return Math.max(0, (heapBytes - BASE_BYTES) / MEMBER_BYTES);
+    }
+
+    /** Returns the JVM option for a heap that fits the members, with a tenth extra for space that collectors reserve. */
+    public static String options(int members) {
+        return "-Xmx" + ((members * MEMBER_BYTES + BASE_BYTES) * 11 / 10 / MEGABYTE + 1) + "m";
+    }
+}

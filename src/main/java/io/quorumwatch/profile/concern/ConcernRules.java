@@ -1,0 +1,24 @@
+package io.quorumwatch.profile.concern;
+
+import io.quorumwatch.profile.interop.MessageRules;
+import io.quorumwatch.profile.mosaik.attestation.AttestationRules;
+import io.quorumwatch.profile.mosaik.discovery.DiscoveryRules;
+import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.Rules;
+import io.quorumwatch.profile.interop.MessageRules;
+import io.quorumwatch.profile.mosaik.attestation.AttestationRules;
+import io.quorumwatch.profile.mosaik.discovery.DiscoveryRules;
+import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
+import java.util.List;
+import java.util.function.Function;
+
+/** The registry of those rules. They are found by concern, so that any profile can turn one of their conditions on. */
+public final class ConcernRules {
+
+    /** In evaluation order. */
+    public static final List<Function<WatchPlan, Rules>> ALL =
+            List.of(DiscoveryRules::new, AttestationRules::new, EscalationRules::new, MessageRules::new);
+
+    private ConcernRules() {}
+}

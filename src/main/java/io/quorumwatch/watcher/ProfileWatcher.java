@@ -1,0 +1,17 @@
+package io.quorumwatch.watcher;
+
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ConcernWatcher;
+import io.quorumwatch.judge.ProfileRules;
+import io.quorumwatch.judge.Rules;
+import io.quorumwatch.time.AgentClock;
+import java.util.List;
+import java.util.function.Function;
+
+/** Watches a concern whose rules belong to a profile. */
+final class ProfileWatcher extends ConcernWatcher {
+
+    ProfileWatcher(AgentClock clock, Function<WatchPlan, Rules> rules) {
+        super(clock, List.of(), ProfileRules.with(rules));
+    }
+}

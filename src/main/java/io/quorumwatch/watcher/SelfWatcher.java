@@ -1,0 +1,98 @@
+package io.quorumwatch.watcher;
+
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.VerdictUpdate.Kind;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.PollLoop;
+import io.quorumwatch.time.Timers;
+import io.quorumwatch.watcher.agent.SelfRules;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.MessageConsumer;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Watches the agent itself; its verdicts go out under the name {@value ClusterConfig#AGENT}. */
+public final class SelfWatcher extends VerticleBase {
+
+    private final AgentClock clock;
+    private final SelfRules rules = new SelfRules();
+    private final ConcernJudge judge = new ConcernJudge(WatchPlan.ofAgent(), rules);
+    private @Nullable Alarm alarm;
+    private @Nullable PollLoop heartbeat;
+    private @Nullable MessageConsumer<AgentDoubt> doubts;
+
+    public SelfWatcher(AgentClock clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public Future<?> start() {
+        Timers timers = Timers.of(vertx);
+        alarm = new Alarm(timers, clock, this::judge);
+        heartbeat = new PollLoop(timers, clock, ConcernJudge.HEARTBEAT, () -> {
+            report(Kind.COMPLETE, judge.heartbeat(clock.wall()));
+        });
+        heartbeat.start(PollLoop.phaseOf(getClass().getSimpleName(), ConcernJudge.HEARTBEAT));
+        doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, message -> {
+            rules.doubt(message.body());
+            judge();
+        });
+        judge();
+        return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<?> stop() {
+        if (alarm != null) {
+            alarm.cancel();
+        }
+        if (heartbeat != null) {
+            heartbeat.stop();
+        }
+        return doubts == null ? Future.succeededFuture() : doubts.unregister();
+    }
+
+    /** What the condition is about has failed, for this reason. May be called from any thread; one that is not deployed hears nothing. */
+    public void failed(Condition condition, String why) {
+        if (context != null) {
+            context.runOnContext(ignored -> {
+                rules.failed(condition, clock.wall(), why);
+                judge();
+            });
+        }
+    }
+
+    /** What the condition is about works. May be called from any thread; one that is not deployed hears nothing. */
+    public void worked(Condition condition) {
+        if (context != null) {
+            context.runOnContext(ignored -> {
+                rules.worked(condition);
+                judge();
+            });
+        }
+    }
+
+    private void judge() {
+        Instant now = clock.wall();
+        report(Kind.CHANGES, judge.judge(now));
+        Instant next = judge.nextChange(now);
+        if (alarm != null && !next.equals(Instant.MAX)) {
+            alarm.set(next);
+        }
+    }
+
+    private void report(Kind kind, List<Verdict> verdicts) {
+        VerdictUpdate.perCluster(kind, verdicts).forEach(LocalChannel.UPDATES.publisher(vertx.eventBus()));
+    }
+}

@@ -1,0 +1,80 @@
+package io.quorumwatch.watcher;
+
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.VerdictUpdate.Kind;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.PollLoop;
+import io.quorumwatch.time.Timers;
+import io.quorumwatch.watcher.universe.UniversePanel;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.MessageConsumer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches universes: listens to the verdicts on all clusters that share one, and reports when several are hit at
+ * once. What changes with time alone, the end of the calm, is said with the heartbeat.
+ */
+public final class UniverseWatcher extends VerticleBase {
+
+    private final AgentClock clock;
+    private final UniversePanel panel;
+    private Consumer<VerdictUpdate> updates = update -> {};
+    private @Nullable PollLoop heartbeat;
+
+    /**
+     * @param plans all clusters; those that are alone in their universe are not judged
+     */
+    public UniverseWatcher(AgentClock clock, List<WatchPlan> plans) {
+        this.clock = clock;
+        this.panel = new UniversePanel(plans);
+    }
+
+    @Override
+    public Future<?> start() {
+        EventBus bus = vertx.eventBus();
+        updates = LocalChannel.UPDATES.publisher(bus);
+        heartbeat = new PollLoop(Timers.of(vertx), clock, ConcernJudge.HEARTBEAT, () -> report(Kind.COMPLETE, panel.heartbeat(clock.wall())));
+        heartbeat.start(PollLoop.phaseOf(getClass().getSimpleName(), ConcernJudge.HEARTBEAT));
+        MessageConsumer<AgentDoubt> doubts = bus.localConsumer(Addresses.DOUBT, message -> {
+            panel.doubt(message.body());
+            report(Kind.CHANGES, panel.tick(clock.wall()));
+        });
+        return Future.join(
+                doubts.completion(),
+                LocalChannel.TABLES.subscribe(bus, change -> report(Kind.CHANGES, panel.accept(change))).completion());
+    }
+
+    @Override
+    public Future<?> stop() {
+        if (heartbeat != null) {
+            heartbeat.stop();
+        }
+        return Future.succeededFuture();
+    }
+
+    /** Judges these clusters from now on. May be called from any thread. */
+    public Future<Void> watch(List<WatchPlan> plans) {
+        return OnContext.run(context, () -> {
+            report(Kind.CHANGES, panel.watch(plans, clock.wall()));
+            return Future.succeededFuture();
+        });
+    }
+
+    private void report(Kind kind, List<Verdict> verdicts) {
+        VerdictUpdate.perCluster(kind, verdicts).forEach(updates);
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorumwatch.watcher;
+
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ConcernWatcher;
+import io.quorumwatch.judge.Rules;
+import io.quorumwatch.profile.concern.ConcernRules;
+import io.quorumwatch.state.ClusterStateTracker;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The verticles that evaluate clusters. This is the one list of concerns: a replay evaluates the rules of the same watchers. */
+public final class Watchers {
+
+    private final ClusterStateTracker tracker;
+    private final List<ConcernWatcher> concerns;
+    private final UniverseWatcher universes;
+    private final SelfWatcher self;
+
+    public Watchers(AgentClock clock) {
+        tracker = new ClusterStateTracker(clock);
+        concerns = perConcern(clock);
+        concerns.forEach(ConcernWatcher::useSharedState);
+        universes = new UniverseWatcher(clock, List.of());
+        self = new SelfWatcher(clock);
+    }
+
+    private static List<ConcernWatcher> perConcern(AgentClock clock) {
+        List<ConcernWatcher> watchers = new ArrayList<>(List.of(
+                new LeaderWatcher(clock, List.of()),
+                new BondWatcher(clock, List.of()),
+                new RaftLagWatcher(clock, List.of()),
+                new RoundFinalityTimer(clock, List.of()),
+                new MemberWatcher(clock, List.of())));
+        ConcernRules.ALL.forEach(rules -> watchers.add(new ProfileWatcher(clock, rules)));
+        watchers.add(new SightWatcher(clock, List.of()));
+        return watchers;
+    }
+
+    /** New rules for every concern in which the plan enables a condition. */
+    public static List<Rules> rulesFor(WatchPlan plan) {
+        // These watchers are never deployed, so they never read the clock.
+        return perConcern(new SystemClock()).stream()
+                .map(watcher -> watcher.newRulesFor(plan))
+                .filter(rules -> plan.concerns().contains(rules.concern()))
+                .toList();
+    }
+
+    public List<Deployable> verticles() {
+        return Stream.<Deployable>concat(concerns.stream(), Stream.of(universes, self, tracker)).toList();
+    }
+
+    /** Makes the next {@link #watch} continue from an earlier agent's verdicts; see {@link ConcernWatcher#resume}. */
+    public Future<Void> resume(Map<String, List<Verdict>> standing, Instant until) {
+        return Future.join(concerns.stream().map(watcher -> watcher.resume(standing, until)).toList()).mapEmpty();
+    }
+
+    /** Evaluates exactly these clusters from now on. */
+    public Future<Void> watch(List<WatchPlan> plans) {
+        List<Future<Void>> changes = new ArrayList<>();
+        concerns.forEach(watcher -> changes.add(watcher.watch(plans)));
+        changes.add(universes.watch(plans));
+        changes.add(tracker.watch(plans));
+        return Future.join(changes).mapEmpty();
+    }
+
+    /** The watcher of the agent itself. */
+    public SelfWatcher self() {
+        return self;
+    }
+}

@@ -1,0 +1,80 @@
+package io.quorumwatch.watcher.member;
+
+import static io.quorumwatch.catalogue.Condition.CERTIFICATE_EXPIRING;
+import static io.quorumwatch.catalogue.Condition.CONNECTIONS_FAILING;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus.Connection;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.Evidence;
+import io.quorumwatch.judge.Findings;
+import io.quorumwatch.judge.MemberView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Evaluates what a kept-alive connection hides: a listener that accepts no new clients, and the certificate's expiry. */
+final class ConnectionRules {
+
+    private static final double SECONDS_PER_HOUR = 3600;
+
+    private ConnectionRules() {}
+
+    static void assess(Instant now, WatchPlan plan, MemberView member, Findings findings) {
+        MemberReading reading = member.page();
+        if (reading == null || !member.seen(now)) {
+            findings.reportUnknown(CONNECTIONS_FAILING, member.name(), member.whyUnseen(), Map::of);
+        } else {
+            assessConnections(reading, findings);
+        }
+        // An expired certificate makes scrapes fail, so the last known date still counts while the member is
+        // unreachable.
+        if (reading == null) {
+            findings.reportUnknown(CERTIFICATE_EXPIRING, member.name(), member.whyUnseen(), Map::of);
+        } else {
+            assessCertificate(now, plan, reading, findings);
+        }
+    }
+
+    private static void assessConnections(MemberReading reading, Findings findings) {
+        Connection connection = reading.status().connection();
+        ScrapeFailure failure = connection == null ? null : connection.failure();
+        double headroom = reading.signals().get(Signal.CONNECTION_HEADROOM);
+        Supplier<Map<String, Object>> evidence = () -> new Evidence()
+                .with("failure", failure == null ? null : failure.word())
+                .with("error", connection == null ? null : connection.error())
+                .number("connection_headroom", headroom)
+                .get();
+        findings.reportSeen(
+                failure != null || headroom <= 0,
+                CONNECTIONS_FAILING,
+                reading.member(),
+                reading.answeredAt(),
+                evidence);
+    }
+
+    private static void assessCertificate(Instant now, WatchPlan plan, MemberReading reading, Findings findings) {
+        Instant expiry = reading.status().certificateExpiry();
+        if (expiry == null) {
+            findings.reportFalse(CERTIFICATE_EXPIRING, reading.member(), Map::of);
+            return;
+        }
+        Supplier<Map<String, Object>> evidence = () -> new Evidence()
+                .with("expires_at", expiry)
+                .with("expired", now.isAfter(expiry))
+                .get();
+        double hours = Duration.between(now, expiry).toSeconds() / SECONDS_PER_HOUR;
+        if (hours < plan.limit(Limit.CERTIFICATE_PAGE_HOURS)) {
+            findings.reportTrue(CERTIFICATE_EXPIRING, reading.member(), now, evidence);
+        } else if (hours < plan.limit(Limit.CERTIFICATE_WARNING_HOURS)) {
+            findings.reportTrue(CERTIFICATE_EXPIRING, reading.member(), now, Severity.WARNING, evidence);
+        } else {
+            findings.reportFalse(CERTIFICATE_EXPIRING, reading.member(), evidence);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.bus.BusMessage;
+import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Buffers local bus messages for the WebSocket subscribers of other agents, for as long as their {@link BridgeRelay} polls. Used on one context. */
+final class BridgeFeeds {
+
+    static final String TOPIC = "http.bridge";
+
+    private static final Duration LEASE = Duration.ofSeconds(5);
+    private static final int MAX_BUFFERED = 8192;
+
+    private final Vertx vertx;
+    private final AgentClock clock;
+    private final Map<String, Feed> feeds = new HashMap<>();
+
+    BridgeFeeds(Vertx vertx, AgentClock clock) {
+        this.vertx = vertx;
+        this.clock = clock;
+    }
+
+    /** Sets the agent's addresses, and returns the messages since its last poll. Fails if any were dropped. */
+    Future<Buffer> poll(String agent, Buffer addresses) {
+        Feed feed = feeds.computeIfAbsent(agent, Feed::new);
+        feed.expiry.setIn(LEASE);
+        feed.subscribe(addresses.toJsonArray().stream()
+                .map(String::valueOf)
+                .filter(BridgeRelay.RELAYED.asMatchPredicate())
+                .collect(Collectors.toSet()));
+        List<Message<BusMessage>> batch = List.copyOf(feed.buffered);
+        feed.buffered.clear();
+        return batch.size() == MAX_BUFFERED
+                ? Future.failedFuture("the subscriber is too far behind")
+                : vertx.executeBlocking(
+                        () -> Json.encodeToBuffer(
+                                batch.stream().map(BridgeFeeds::envelope).toList()),
+                        false);
+    }
+
+    private static JsonObject envelope(Message<BusMessage> message) {
+        return JsonObject.of("type", "rec", "address", message.address(), "body", JsonForm.of(message.body()));
+    }
+
+    private final class Feed {
+
+        final Map<String, MessageConsumer<BusMessage>> consumers = new HashMap<>();
+        final List<Message<BusMessage>> buffered = new ArrayList<>();
+        final Alarm expiry;
+
+        Feed(String agent) {
+            expiry = new Alarm(Timers.of(vertx), clock, () -> {
+                subscribe(Set.of());
+                feeds.remove(agent);
+            });
+        }
+
+        void subscribe(Set<String> addresses) {
+            consumers.forEach((address, consumer) -> {
+                if (!addresses.contains(address)) {
+                    var unused = consumer.unregister();
+                }
+            });
+            consumers.keySet().retainAll(addresses);
+            for (String address : addresses) {
+                consumers.computeIfAbsent(address, added -> vertx.eventBus().localConsumer(added, this::buffer));
+            }
+        }
+
+        private void buffer(Message<BusMessage> message) {
+            if (buffered.size() < MAX_BUFFERED) {
+                buffered.add(message);
+            }
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.fleet.FleetView;
+import io.quorumwatch.health.Aggregate;
+import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.health.blindspot.BlindSpot;
+import io.quorumwatch.state.Serving;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the clusters of this agent and its fleet from local snapshots, without any request. Thread-safe. */
+final class ClusterDirectory {
+
+    private final WebSources sources;
+    private final @Nullable FleetSources fleet;
+
+    ClusterDirectory(WebSources sources) {
+        this.sources = sources;
+        fleet = sources.fleet();
+    }
+
+    boolean contains(String name) {
+        return plan(name) != null
+                || (fleet != null && fleet.view().get().clusters().containsKey(name));
+    }
+
+    @Nullable
+    WatchPlan plan(String name) {
+        ClusterSnapshot local = sources.clusters().cluster(name);
+        if (local != null) {
+            return local.state().plan();
+        }
+        return fleet == null ? null : fleet.plans().get().get(name);
+    }
+
+    /** A member's {@link Serving#toJson()} from the agent whose health is shown; null if there is no such member. */
+    @Nullable
+    Map<String, Object> serving(String name, String member, Instant now) {
+        JsonObject replicated = replicatedSummary(name);
+        JsonObject members = replicated == null ? null : replicated.getJsonObject(ClusterSummary.SERVING);
+        if (members != null && members.containsKey(member)) {
+            return members.getJsonObject(member).getMap();
+        }
+        ClusterSnapshot local = sources.clusters().cluster(name);
+        if (local != null) {
+            return local.state().member(member) == null
+                    ? null
+                    : local.state().serving(member, now).toJson();
+        }
+        // The agent is starting, the cluster is unwatched, or its agent is of a release without serving states.
+        boolean mayExist = !sources.clusters().declared() || (members == null && contains(name));
+        return mayExist ? Serving.UNKNOWN.toJson() : null;
+    }
+
+    /** The body of {@code /api/v1/clusters}. */
+    JsonObject overview(Instant now) {
+        HealthReport health = sources.health().report();
+        Map<String, Incident> incidents = openIncidents();
+        List<Map<String, Object>> clusters = names().stream()
+                .map(name -> entry(name, summary(name, ClusterSummary::counts), health, incidents.get(name), now))
+                .toList();
+        return JsonObject.of(
+                "clusters",
+                clusters,
+                "generated_at",
+                JsonForm.time(now),
+                "status",
+                health.status().word());
+    }
+
+    /** The overview entry of a cluster that this agent watches. */
+    Map<String, Object> entry(ClusterSnapshot cluster, Instant now) {
+        return entry(
+                cluster.name(),
+                ClusterSummary.counts(cluster),
+                sources.health().report(),
+                openIncidents().get(cluster.name()),
+                now);
+    }
+
+    private Map<String, Object> entry(
+            String name, @Nullable JsonObject summary, HealthReport health, @Nullable Incident incident, Instant now) {
+        HealthStatus status =
+                Aggregate.of(Aggregate.partOf(health, name), now, Map.of()).status();
+        JsonObject json = new JsonObject(new TreeMap<>())
+                .mergeIn(summary == null ? ClusterSummary.unknown(name, plan(name)) : summary)
+                .put("status", (summary == null ? HealthStatus.NOT_READY : status).word())
+                .put("stale", summary == null)
+                .put(
+                        "agents",
+                        fleet == null
+                                ? List.of()
+                                : fleet.watchers(name).stream()
+                                        .map(FleetView.Watcher::agent)
+                                        .toList())
+                .put("incident", incident == null ? null : IncidentJson.brief(incident, plan(name)))
+                .put(
+                        "maintenance",
+                        sources.maintenance()
+                                .schedule()
+                                .open(name, now)
+                                .map(window -> window.describe(now))
+                                .toList());
+        json.remove(ClusterSummary.BLIND_SPOTS);
+        return json.getMap();
+    }
+
+    List<Object> blindSpots() {
+        Map<String, List<BlindSpot>> onBoard =
+                sources.incidents().picture().blindSpots().stream().collect(Collectors.groupingBy(BlindSpot::watched));
+        List<Object> spots = new ArrayList<>();
+        for (String name : names()) {
+            JsonObject summary =
+                    summary(name, local -> ClusterSummary.of(local, onBoard.getOrDefault(name, List.of())));
+            if (summary != null) {
+                summary.getJsonArray(ClusterSummary.BLIND_SPOTS, JsonArray.of()).forEach(spots::add);
+            }
+        }
+        return spots;
+    }
+
+    /** The summary from the agent whose health is shown; null if it has expired or has not arrived. */
+    private @Nullable JsonObject summary(String name, Function<ClusterSnapshot, JsonObject> summarize) {
+        JsonObject replicated = replicatedSummary(name);
+        if (replicated != null) {
+            return replicated.isEmpty() ? null : replicated;
+        }
+        ClusterSnapshot local = sources.clusters().cluster(name);
+        return local == null ? null : summarize.apply(local);
+    }
+
+    /** Null unless another agent's health is shown for the cluster. */
+    private @Nullable JsonObject replicatedSummary(String name) {
+        if (fleet == null) {
+            return null;
+        }
+        List<FleetView.Watcher> watchers = fleet.watchers(name);
+        return watchers.isEmpty()
+                        || watchers.get(0).agent().equals(fleet.transport().self())
+                ? null
+                : watchers.get(0).summary();
+    }
+
+    private Set<String> names() {
+        Set<String> names = new TreeSet<>(sources.clusters().all().keySet());
+        if (fleet != null) {
+            names.addAll(fleet.plans().get().keySet());
+            names.addAll(fleet.view().get().clusters().keySet());
+        }
+        return names;
+    }
+
+    private Map<String, Incident> openIncidents() {
+        return sources.incidents().picture().open().stream()
+                .collect(Collectors.toMap(Incident::watched, incident -> incident, (worst, other) -> worst));
+    }
+}

@@ -1,0 +1,53 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.time.AgentClock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.Function;
+
+/** {@code /api/v1/clusters}: what was seen last of each cluster, and whether a member may be restarted. */
+final class ClusterRoutes implements RouteSet {
+
+    private final ClusterDirectory directory;
+    private final Function<ClusterRequest, Future<Answer>> details;
+    private final ReservationRoutes reservations;
+    private final AgentClock clock;
+
+    ClusterRoutes(Vertx vertx, WebSources sources, AgentClock clock) {
+        this.clock = clock;
+        directory = new ClusterDirectory(sources);
+        LocalClusters local = new LocalClusters(vertx, sources, clock);
+        FleetSources fleet = sources.fleet();
+        details = fleet == null ? local::get : new OwnerClient(fleet, local, clock)::get;
+        reservations = new ReservationRoutes(sources, details, clock);
+    }
+
+    @Override
+    public void mount(Router router) {
+        RouteSet.read(
+                router,
+                "/api/v1/clusters",
+                request -> Answer.fromWorker(request, () -> directory.overview(clock.wall())));
+        for (ClusterRequest.Part part : ClusterRequest.Part.values()) {
+            if (part != ClusterRequest.Part.RESERVATION) {
+                RouteSet.read(router, part.path, request -> respond(request, part));
+            }
+        }
+        reservations.mount(router);
+    }
+
+    static Answer unknownCluster() {
+        return Answer.refusal(404, "unknown cluster", "GET /api/v1/clusters lists the watched clusters");
+    }
+
+    private void respond(RoutingContext request, ClusterRequest.Part part) {
+        String cluster = request.pathParam("cluster");
+        if (directory.contains(cluster)) {
+            Answer.whenThere(details.apply(new ClusterRequest(cluster, part, request.queryParams())), request);
+        } else {
+            unknownCluster().to(request.request());
+        }
+    }
+}

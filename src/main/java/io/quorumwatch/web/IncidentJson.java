@@ -1,0 +1,62 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.vertx.core.json.JsonObject;
+import org.jspecify.annotations.Nullable;
+
+/** Incidents with texts for people, which depend on the cluster's profile and thresholds. Without a plan the texts are omitted. */
+final class IncidentJson {
+
+    private IncidentJson() {}
+
+    static JsonObject full(Incident incident, @Nullable WatchPlan plan) {
+        JsonObject json = new JsonObject(JsonForm.of(incident)).copy();
+        Impact impact = incident.impact();
+        if (impact != null) {
+            json.getJsonObject("impact").put("summary", impact.describe(incident.watched()));
+        }
+        if (plan != null) {
+            for (int i = 0; i < incident.conditions().size(); i++) {
+                IncidentCondition finding = incident.conditions().get(i);
+                json.getJsonArray("findings")
+                        .getJsonObject(i)
+                        .put("summary", plan.text().summary(finding.condition(), finding.subject()))
+                        .put("description", plan.text().description(finding.condition(), finding.subject()));
+            }
+            for (int i = 0; i < incident.causes().size(); i++) {
+                json.getJsonArray("causes")
+                        .getJsonObject(i)
+                        .put("summary", summary(incident.causes().get(i), plan));
+            }
+        }
+        return json;
+    }
+
+    /** The incident and its first cause, for the overview. */
+    static JsonObject brief(Incident incident, @Nullable WatchPlan plan) {
+        RankedCause cause = incident.firstCause();
+        JsonObject json = new JsonObject()
+                .put("id", incident.id())
+                .put("severity", incident.severity().word())
+                .put("opened_at", JsonForm.time(incident.openedAt()))
+                .put("cause", cause.cause())
+                .put("subjects", cause.subjects())
+                .put("next", cause.next());
+        return plan == null ? json : json.put("summary", summary(cause, plan));
+    }
+
+    private static String summary(RankedCause cause, WatchPlan plan) {
+        String subject = cause.subjects().isEmpty() ? null : cause.subjects().get(0);
+        CauseSpec spec = Runbook.of(plan.catalogue()).cause(cause.cause());
+        return spec == null
+                ? plan.text().summary(cause.cause(), subject)
+                : plan.text().render(spec.summary(), subject);
+    }
+}

@@ -1,0 +1,54 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.incident.IncidentBoard;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import java.util.stream.Stream;
+
+/** {@code /api/v1/incidents} and {@code /api/v1/blind-spots}: what is wrong and why, and what cannot be judged. */
+final class IncidentRoutes implements RouteSet {
+
+    private final WebSources sources;
+    private final ClusterDirectory directory;
+
+    IncidentRoutes(WebSources sources) {
+        this.sources = sources;
+        directory = new ClusterDirectory(sources);
+    }
+
+    @Override
+    public void mount(Router router) {
+        RouteSet.read(router, "/api/v1/incidents", request -> Answer.fromWorker(request, this::all));
+        RouteSet.read(router, "/api/v1/incidents/:id", request -> one(request).to(request.request()));
+        RouteSet.read(
+                router,
+                "/api/v1/blind-spots",
+                request -> Answer.fromWorker(request, () -> JsonObject.of("blind_spots", directory.blindSpots())));
+    }
+
+    private JsonObject all() {
+        IncidentBoard.Picture picture = sources.incidents().picture();
+        return JsonObject.of(
+                "incidents",
+                Stream.concat(picture.open().stream(), picture.recent().stream())
+                        .map(this::json)
+                        .toList());
+    }
+
+    private Answer one(RoutingContext request) {
+        IncidentBoard.Picture picture = sources.incidents().picture();
+        Incident incident = picture.find(request.pathParam("id"));
+        if (incident == null && sources.fleet() != null) {
+            incident = SupersededIncidents.find(picture, request.pathParam("id"));
+        }
+        return incident == null
+                ? Answer.refusal(404, "incident not found", "GET /api/v1/incidents lists open and recent incidents")
+                : Answer.json(200, json(incident).getMap(), Answer.pretty(request));
+    }
+
+    private JsonObject json(Incident incident) {
+        return IncidentJson.full(incident, directory.plan(incident.watched()));
+    }
+}

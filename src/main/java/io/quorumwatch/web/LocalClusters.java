@@ -1,0 +1,53 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.time.AgentClock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Map;
+
+/** Serves the details of the clusters that this agent watches, to HTTP clients and to other agents. */
+final class LocalClusters {
+
+    private final Vertx vertx;
+    private final WebSources sources;
+    private final AgentClock clock;
+    private final ClusterDirectory directory;
+    private final DetailRoutes details;
+    private final RestartRoute restarts;
+
+    LocalClusters(Vertx vertx, WebSources sources, AgentClock clock) {
+        this.vertx = vertx;
+        this.sources = sources;
+        this.clock = clock;
+        directory = new ClusterDirectory(sources);
+        details = new DetailRoutes(sources.details());
+        restarts = new RestartRoute(
+                vertx, sources.clusters(), sources.maintenance().reservations(), clock);
+    }
+
+    /** Fails if this agent does not watch the cluster. */
+    Future<Answer> get(ClusterRequest request) {
+        ClusterSnapshot cluster = sources.clusters().cluster(request.cluster());
+        if (cluster == null) {
+            return Future.failedFuture("this agent does not watch the cluster");
+        }
+        return switch (request.part()) {
+            case STATE -> ok(request, ClusterJson.whole(cluster, directory.entry(cluster, clock.wall())));
+            case ROUNDS -> ok(request, ClusterJson.history(cluster));
+            case CHARTS -> ok(request, ChartsJson.of(sources.history(), cluster, clock.wall()));
+            // There can be tens of thousands of messages, so these are built on a worker, one at a time.
+            case MESSAGES -> vertx.executeBlocking(() -> details.messages(cluster, request.query()));
+            case COMPONENTS -> vertx.executeBlocking(() -> details.components(cluster, request.query()));
+            // A cluster that is handed over during the check must not be reported as unknown.
+            case RESTART_ADVICE, RESERVATION ->
+                restarts.respond(request)
+                        .expecting(advice ->
+                                sources.fleet() == null || sources.clusters().cluster(request.cluster()) != null);
+        };
+    }
+
+    private static Future<Answer> ok(ClusterRequest request, Map<String, Object> body) {
+        return Future.succeededFuture(Answer.json(200, body, request.pretty()));
+    }
+}

@@ -1,0 +1,41 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.time.AgentClock;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.Router;
+
+/** {@code /livez} and {@code /readyz}: about the agent, never about how the clusters are. */
+final class ProbeRoutes implements RouteSet {
+
+    /** That this is answered at all is what it says. As it stands: what writes JSON is loaded later, and this is asked for first. */
+    static final Answer ALIVE = Answer.json(200, Buffer.buffer("{\"status\":\"alive\"}"));
+
+    private final WebSources sources;
+    private final AgentClock clock;
+    private boolean shuttingDown;
+
+    ProbeRoutes(WebSources sources, AgentClock clock) {
+        this.sources = sources;
+        this.clock = clock;
+    }
+
+    /** From now on the agent is not ready, but alive. */
+    void shutDown() {
+        shuttingDown = true;
+    }
+
+    @Override
+    public void mount(Router router) {
+        RouteSet.read(router, "/livez", request -> ProbeQuery.send(ALIVE, request));
+        RouteSet.read(
+                router,
+                "/readyz",
+                request -> ProbeQuery.send(readiness().answer(shuttingDown, Answer.pretty(request)), request));
+    }
+
+    private Readiness readiness() {
+        Readiness local = Readiness.of(sources.clusters(), clock.wall());
+        FleetSources fleet = sources.fleet();
+        return fleet == null ? local : local.inFleet(fleet.view().get());
+    }
+}

@@ -1,0 +1,41 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.health.HealthSnapshot;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+
+/**
+ * Responds to every health request for a cluster with the overall report, which is 503, until that report has its first cluster. The
+ * server listens before the clusters are known, and a 404 would claim that the caller's address is wrong.
+ */
+final class StartupGuard implements RouteSet {
+
+    private static final String AGENT = ClusterConfig.AGENT + "/";
+
+    private final HealthSnapshot health;
+    private final HealthPages responses;
+
+    StartupGuard(HealthSnapshot health, HealthPages responses) {
+        this.health = health;
+        this.responses = responses;
+    }
+
+    @Override
+    public void mount(Router router) {
+        router.route("/health/*").handler(this::handle);
+    }
+
+    private void handle(RoutingContext request) {
+        HttpMethod method = request.request().method();
+        boolean starting = health.report().components().keySet().stream().allMatch(name -> name.startsWith(AGENT));
+        if (starting
+                && (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD))
+                && !(request.normalizedPath() + "/").startsWith("/health/" + AGENT)) {
+            Answer.whenThere(responses.aggregate(Answer.pretty(request)), request);
+        } else {
+            request.next();
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.health.history.History;
+import io.quorumwatch.health.history.StatusHistory;
+import io.quorumwatch.time.AgentClock;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import java.util.Map;
+
+/** {@code /api/v1/history}: the 24-hour status strips of all clusters in one response. */
+final class StatusHistoryRoute implements RouteSet {
+
+    private final History history;
+    private final AgentClock clock;
+
+    StatusHistoryRoute(History history, AgentClock clock) {
+        this.history = history;
+        this.clock = clock;
+    }
+
+    @Override
+    public void mount(Router router) {
+        RouteSet.read(router, "/api/v1/history", request -> {
+            boolean pretty = Answer.pretty(request);
+            Answer.whenThere(request.vertx().executeBlocking(() -> Answer.json(200, body(), pretty)), request);
+        });
+    }
+
+    private Map<String, Object> body() {
+        StatusHistory.Day day = history.status().day(clock.wall());
+        return new JsonObject()
+                .put("from", JsonForm.time(day.from()))
+                .put("step_seconds", StatusHistory.STEP_SECONDS)
+                .put(
+                        "clusters",
+                        day.strips().stream().map(StatusHistoryRoute::json).toList())
+                .getMap();
+    }
+
+    private static JsonObject json(StatusHistory.Strip strip) {
+        return new JsonObject()
+                .put("name", strip.cluster())
+                .put("intervals", strip.intervals())
+                .put("ready_seconds", strip.readySeconds())
+                .put("affected_seconds", strip.affectedSeconds())
+                .put("not_ready_seconds", strip.notReadySeconds());
+    }
+}

@@ -1,0 +1,159 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.maintenance.MaintenanceException;
+import io.quorumwatch.maintenance.MaintenanceManager;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.BodyHandler;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Authorizes, limits and completes requests that change something. They require a bearer token instead of basic authentication: browsers
+ * never attach one on their own, and the password that Prometheus scrapes with cannot silence alerts or block restarts.
+ */
+final class WriteRequests {
+
+    private static final String RESERVATION = "/api/v1/clusters/[^/]+/reservations/[^/]+";
+    private static final Pattern POST_PATHS = Pattern.compile("/api/v1/maintenance|" + RESERVATION);
+    private static final Pattern DELETE_PATHS = Pattern.compile("/api/v1/maintenance/[\\w-]+|" + RESERVATION);
+    private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/json\\s*(;.*)?");
+    private static final int MAX_BODY_BYTES = 4096;
+
+    private final MaintenanceManager manager;
+    private final AgentClock clock;
+    private final Duration timeout;
+    private final String exampleBody;
+    private final String afterTimeout;
+
+    /** {@code afterTimeout} tells the caller what to do when the outcome is unknown. */
+    WriteRequests(
+            MaintenanceManager manager, AgentClock clock, Duration timeout, String exampleBody, String afterTimeout) {
+        this.manager = manager;
+        this.clock = clock;
+        this.timeout = timeout;
+        this.exampleBody = exampleBody;
+        this.afterTimeout = afterTimeout;
+    }
+
+    /** Whether this class authenticates the request and limits its body. */
+    static boolean isWrite(HttpServerRequest request) {
+        String path = String.valueOf(request.path());
+        return (request.method().equals(HttpMethod.POST)
+                        && POST_PATHS.matcher(path).matches())
+                || (request.method().equals(HttpMethod.DELETE)
+                        && DELETE_PATHS.matcher(path).matches());
+    }
+
+    void post(Router router, String path, BiFunction<RoutingContext, JsonObject, Future<Answer>> change) {
+        router.post(path).handler(this::authorize).handler(this::requireJson);
+        router.post(path)
+                .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
+                .handler(request -> complete(request, change.apply(request, body(request))))
+                .failureHandler(this::failed);
+    }
+
+    void delete(Router router, String path, Function<RoutingContext, Future<Answer>> change) {
+        router.delete(path)
+                .handler(this::authorize)
+                .handler(request -> {
+                    request.request().resume();
+                    complete(request, change.apply(request));
+                })
+                .failureHandler(this::failed);
+    }
+
+    static Answer refusal(MaintenanceException failure) {
+        int status = switch (failure.kind()) {
+            case INVALID -> 400;
+            case NOT_FOUND -> 404;
+            case CONFLICT -> 409;
+            case UNAVAILABLE -> 503;
+        };
+        return Answer.refusal(status, String.valueOf(failure.getMessage()), failure.remedy());
+    }
+
+    private void authorize(RoutingContext request) {
+        Path file = manager.tokenFile();
+        String token = BearerToken.of(request.request().getHeader(HttpHeaders.AUTHORIZATION));
+        if (file == null) {
+            reject(request, 403, "writes are disabled on this agent", "set http.write-token-file and reload it");
+        } else if (!SameOrigin.allows(request.request())) {
+            reject(request, 403, "cross-origin writes are not allowed", "use the quorumwatch command");
+        } else if (token == null) {
+            challenge(request, "bearer token required");
+        } else {
+            request.request().pause();
+            BearerToken.matches(request.vertx(), token, file).onComplete(matches -> {
+                if (matches.failed()) {
+                    reject(request, 503, "http.write-token-file cannot be read", "make it readable for the agent");
+                } else if (matches.result()) {
+                    request.next();
+                } else {
+                    challenge(request, "invalid token");
+                }
+            });
+        }
+    }
+
+    private void challenge(RoutingContext request, String error) {
+        request.response().putHeader("www-authenticate", "Bearer realm=\"quorumwatch\"");
+        reject(request, 401, error, "use the token in the agent's http.write-token-file");
+    }
+
+    private void requireJson(RoutingContext request) {
+        String type = request.request().getHeader(HttpHeaders.CONTENT_TYPE);
+        if (type != null && JSON_TYPE.matcher(type).matches()) {
+            request.next();
+        } else {
+            reject(request, 415, "unsupported media type", "send Content-Type: application/json");
+        }
+    }
+
+    private static JsonObject body(RoutingContext request) {
+        if (request.body().isEmpty() || !(Json.decodeValue(request.body().buffer()) instanceof JsonObject body)) {
+            throw new DecodeException("not an object");
+        }
+        return body;
+    }
+
+    private void complete(RoutingContext request, Future<Answer> change) {
+        Alarm deadline = new Alarm(
+                Timers.of(request.vertx()),
+                clock,
+                () -> reject(request, 503, "the change timed out and may still take effect", afterTimeout));
+        deadline.setIn(timeout);
+        change.andThen(done -> deadline.cancel())
+                .onSuccess(response -> response.to(request.request()))
+                .onFailure(request::fail);
+    }
+
+    private void failed(RoutingContext request) {
+        if (request.failure() instanceof MaintenanceException failure) {
+            new LingeringRefusal(request.vertx(), clock).send(request.request(), refusal(failure));
+        } else if (request.failure() instanceof DecodeException) {
+            reject(request, 400, "the body is not a JSON object", "send, for example, " + exampleBody);
+        } else if (request.statusCode() == 413) {
+            reject(request, 413, "the body is too large", "send at most " + MAX_BODY_BYTES + " bytes");
+        } else {
+            request.next();
+        }
+    }
+
+    private void reject(RoutingContext request, int status, String error, String remedy) {
+        new LingeringRefusal(request.vertx(), clock).send(request.request(), Answer.refusal(status, error, remedy));
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.desk.blindspot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.health.blindspot;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,97 @@
+package io.quorumwatch.incident.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.RankedCause;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Whoever reads that there is nothing to do does nothing: it must be true for as long as it is said. */
+class AftermathTest {
+
+    private final Case committee = Case.of(5);
+
+    private RankedCause first() {
+        var unused = committee.ledger.evaluate(committee.now());
+        Incident open = committee.ledger.open();
+        return Objects.requireNonNull(open).firstCause();
+    }
+
+    private void wakesAfterItStoodStill() {
+        committee.isSilent("m1").bonds(3, "m2", "m3", "m4", "m5").leads("m2").passes(20);
+        committee.firesFor("m1", "member-down");
+        assertThat(first().cause()).isEqualTo("member-frozen");
+        committee.answers("m1").bonds(4, "m2", "m3", "m4", "m5").passes(2);
+        assertThat(first().next())
+                .startsWith("This fault ended at")
+                .endsWith("Wait for the remaining conditions to clear.");
+    }
+
+    @Test
+    void whatBeginsAfterACauseIsOverIsNotWaitedFor() {
+        wakesAfterItStoodStill();
+        committee.passes(3).fires("history-rewritten");
+
+        assertThat(first().cause()).isEqualTo("member-frozen");
+        assertThat(first().next())
+                .doesNotContain("Wait for the remaining conditions")
+                .contains("Still firing: history-rewritten")
+                .contains("in the runbook");
+    }
+
+    @Test
+    void aMemberThatStandsStillOnceMoreIsGivenItsTimeAgain() {
+        wakesAfterItStoodStill();
+        committee.passes(60);
+        committee.isSilent("m1").bonds(3, "m2", "m3", "m4", "m5").passes(20).fires("round-stall");
+        assertThat(first().next()).contains("restart m1");
+
+        committee.answers("m1").bonds(4, "m2", "m3", "m4", "m5").passes(2);
+
+        assertThat(first().next()).contains("Wait for the remaining conditions");
+    }
+
+    @Test
+    void whatDoesNotCalmDownInTimeIsLookedAt() {
+        wakesAfterItStoodStill();
+        committee.passes(60);
+        assertThat(first().next()).contains("Wait for the remaining conditions");
+        committee.passes(15);
+
+        assertThat(first().next())
+                .doesNotContain("Wait for the remaining conditions")
+                .contains("Still firing: member-down");
+    }
+
+    @Test
+    void aLinkThatIsMissingAmongOthersNowIsNeitherOverNorAllThereIs() {
+        committee.bonds(3, "m1", "m2").passes(12).lacks("m1->m2").passes(20);
+        assertThat(first().cause()).isEqualTo("link-cut");
+
+        committee.bonds(2, "m1", "m2").bonds(2, "m3", "m4", "m5").passes(5);
+
+        assertThat(first().cause()).isEqualTo("network-partition");
+        assertThat(first().next())
+                .doesNotContain("Wait for the remaining conditions")
+                .contains("m1->m2");
+    }
+
+    @Test
+    void anotherMemberThatStopsAfterTheAgentBeganAnewIsNamed() {
+        committee.refuses("m1").bonds(3, "m2", "m3", "m4", "m5").leads("m2").passes(10);
+        committee.firesFor("m1", "member-down");
+        assertThat(first().subjects()).containsExactly("m1");
+        committee.agentRestarts().passes(25);
+        assertThat(first().subjects()).containsExactly("m1");
+
+        committee.refuses("m3").bonds(2, "m2", "m4", "m5").passes(10).firesFor("m3", "member-down");
+
+        assertThat(first().cause()).isEqualTo("member-stopped");
+        assertThat(Objects.requireNonNull(committee.ledger.open()).causes())
+                .as("the other one is not forgotten, and had been there")
+                .anyMatch(cause -> cause.subjects().contains("m3"))
+                .anyMatch(cause -> cause.subjects().contains("m1"))
+                .noneMatch(cause -> cause.cause().equals("member-never-joined"));
+    }
+}

@@ -1,0 +1,93 @@
+package io.quorumwatch.incident.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.client.TlsTrouble;
+import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Setup mistakes, members that do not serve, and conditions that have just ended. */
+class FirstStepsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "Received fatal alert: certificate_required, client-certificate-required, cert-file",
+        "Unsupported or unrecognized SSL message, wrong-scheme, http or https"
+    })
+    void aFailedHandshakeIsASetupMistake(String exception, String cause, String step) {
+        RankedCause first =
+                afterFailedScrape(ScrapeFailure.TLS, String.valueOf(TlsTrouble.of(new SSLException(exception))));
+
+        assertThat(first.cause()).isEqualTo(cause);
+        assertThat(first.next()).contains(step);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BAD_STATUS, status 400", "CLOSED, closed without a response"})
+    void httpOnATlsPortIsTheWrongScheme(ScrapeFailure failure, String error) {
+        assertThat(afterFailedScrape(failure, error + "; the member may require https")
+                        .cause())
+                .isEqualTo("wrong-scheme");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cut-off, network between m2 and m1",
+        "lagging, bandwidth",
+        "stalled, completes writes",
+        "unhealthy, health check"
+    })
+    void aMemberThatDoesNotServeGetsAStepForItsReason(String reason, String step) {
+        Case.of("etcd", 3)
+                .fires("member-not-serving", "m2", Severity.WARNING, Map.of("reason", reason))
+                .ranking()
+                .advises("unknown", step);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"apply-stalled", "connections-failing", "fsync-slow"})
+    void aKnownCauseAlsoExplainsThatItsMemberDoesNotServe(String condition) {
+        assertThat(causes(Case.of("etcd", 3).firesFor("m2", condition).firesFor("m2", "member-not-serving")))
+                .singleElement()
+                .satisfies(cause -> assertThat(cause.explains()).contains(condition, "member-not-serving"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"apply-stalled, Check the disk", "certificate-expiring, Renew the certificate"})
+    void aRepairedFaultLosesItsStepWhileItsConditionStillFires(String condition, String step) {
+        Case cluster = Case.of("etcd", 3).firesFor("m2", condition);
+        CauseFinder finder = new CauseFinder(cluster.file());
+        assertThat(causes(finder, cluster).get(0).next()).contains(step);
+
+        cluster.passes(10).fires(condition, "m2", Severity.WARNING, Map.of("recovering", true));
+
+        assertThat(causes(finder, cluster)).singleElement().satisfies(cause -> {
+            assertThat(cause.recovered()).isTrue();
+            assertThat(cause.next()).doesNotContain(step);
+        });
+    }
+
+    private static RankedCause afterFailedScrape(ScrapeFailure failure, String error) {
+        Case cluster = Case.without("etcd", 1);
+        assertThat(cluster.file()
+                        .read(MemberReading.failed(
+                                "acme", "m1", "committee", Case.START, Case.START, failure, error, false)))
+                .isTrue();
+        return causes(cluster.firesFor("m1", "member-down")).get(0);
+    }
+
+    private static List<RankedCause> causes(Case cluster) {
+        return causes(new CauseFinder(cluster.file()), cluster);
+    }
+
+    private static List<RankedCause> causes(CauseFinder finder, Case cluster) {
+        return finder.causes(cluster.file().verdicts().firing(cluster.now()), cluster.now());
+    }
+}

@@ -1,0 +1,153 @@
+package io.quorumwatch.incident.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.ProfileFiles;
+import io.quorumwatch.profile.Profiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Causes and remedies that a user profile declares. */
+class UserRunbookTest {
+
+    private static final String RULE = """
+        extends: etcd
+        rules:
+          memory-high:
+            concern: member
+            value: resident-bytes
+            above: 1000
+            summary: "{member} uses too much memory"
+        """;
+
+    @TempDir
+    Path directory;
+
+    private Catalogue load(String yaml) throws IOException, InvalidConfigException {
+        Path file = Files.writeString(directory.resolve("mine.yaml"), yaml);
+        return Profiles.load()
+                .with(List.of(ProfileFiles.read(file)))
+                .profile("mine")
+                .catalogue();
+    }
+
+    @Test
+    void ruleExplainsAConditionAndSuppliesItsRemedy() throws Exception {
+        Case.of(
+                        load(
+                                RULE
+                                        + "    explains: [bond-flapping]\n    remedy: \"Keep {member} below {threshold}. {restart}.\"\n"),
+                        3)
+                .firesFor("m2", "memory-high")
+                .fires("bond-flapping", "m1", Severity.PAGE, Map.of())
+                .ranking()
+                .begins("memory-high", Likelihood.VERY_LIKELY, "m2")
+                .advises("memory-high", "Keep m2 below 1000. Restart m2 on 127.0.0.1.")
+                .doesNotName(Cause.UNKNOWN);
+    }
+
+    @Test
+    void ruleWithoutARemedyIsStillItsOwnCause() throws Exception {
+        Case.of(load(RULE), 3)
+                .firesFor("m2", "memory-high")
+                .ranking()
+                .begins("memory-high", Likelihood.LIKELY, "m2")
+                .advises("memory-high", "see memory-high in the runbook");
+    }
+
+    @Test
+    void maintenanceWindowCoversAUserRule() throws Exception {
+        Case cluster = Case.of(load(RULE), 3).isWorkedOn(60, false, "m2").firesFor("m2", "memory-high");
+        assertThat(Objects.requireNonNull(cluster.ledger.evaluate(cluster.now()))
+                        .conditions())
+                .noneMatch(IncidentCondition::unplanned);
+    }
+
+    @Test
+    void remedyOverridesTheInheritedOneAndTakesANote() throws Exception {
+        Case.of(
+                        load(
+                                "extends: etcd\nremedies:\n  disk-slow: Move the WAL of {member}.\n  fsync-slow.note: Tell the storage team.\n"),
+                        3)
+                .firesFor("m2", "fsync-slow")
+                .ranking()
+                .advises("disk-slow", "Move the WAL of m2. Tell the storage team.");
+    }
+
+    @Test
+    void remedyOverridesACauseThatJavaFinds() throws Exception {
+        Case.of(load("extends: etcd\nremedies:\n  member-stopped: Check the pod {member}.\n"), 3)
+                .refuses("m2")
+                .bonds(1, "m1", "m3")
+                .passes(5)
+                .firesFor("m2", "member-down")
+                .ranking()
+                .advises(Cause.MEMBER_STOPPED, "Check the pod m2.");
+    }
+
+    @Test
+    void evidenceStaysTextInsideACommand() throws Exception {
+        Case.of(load(RULE + "    remedy: Run `grep {detail.line} ${log}`.\n"), 3)
+                .fires("memory-high", "m2", Severity.PAGE, Map.of("line", "$(id) {host}"))
+                .ranking()
+                .advises("memory-high", "`grep '$(id) {host}' ${log}`");
+    }
+
+    @Test
+    void examplesInTheManualLoad() throws Exception {
+        List<String> examples = Pattern.compile("(?s)```yaml\n(.*?)```")
+                .matcher(Files.readString(Path.of("src/docs/runbooks.md")))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(examples).hasSize(3);
+        Case.of(load(examples.get(0)), 3)
+                .firesFor("m2", "fsync-slow")
+                .ranking()
+                .begins("volume-throttled", Likelihood.VERY_LIKELY, "m2");
+        Case.of(load(examples.get(1)), 3)
+                .firesFor("m2", "revision-diverged")
+                .ranking()
+                .advises("revision-diverged", "from m1. Replace the volume of m2.");
+        assertThat(Runbook.of(load(examples.get(2))).isSharedWith("database-growing", "learner"))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "remedies: {disk-slwo: x} | disk-slow",
+                "remedies: {disk-slow: '{hots}'} | unknown placeholder",
+                "remedies: {disk-slow: [{if: partition, step: x}]} | no default step",
+                "remedies: {disk-slow: [{if: sunny, step: x}, y]} | healthy-majority",
+                "remedies: {disk-slow: [{backup: b, destructive: x}, y]} | without an observed precondition",
+                "remedies: {disk-slow: [{if: healthy-majority, destructive: x}, y]} | without a backup",
+                "causes: {mine: {summary: s, when: partition}} | the next step for this cause",
+                "causes: {mine: {summary: s, explains: nothing, remedy: r}} | unknown condition or symptom group",
+                "causes: {mine: {summary: s, before: mine, remedy: r}} | unknown cause",
+                "diagnoses: [java.lang.String] | Diagnosis class"
+            })
+    void reportsErrorsWithFileAndLine(String section, String message) {
+        assertThatThrownBy(() -> load("extends: etcd\n" + section + "\n"))
+                .hasMessageContaining("mine.yaml:2")
+                .hasMessageContaining(message);
+    }
+}

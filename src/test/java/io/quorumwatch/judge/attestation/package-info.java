@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge.attestation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge.bond;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge.discovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge.escalation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge.leader;
-
-import org.jspecify.annotations.NullMarked;

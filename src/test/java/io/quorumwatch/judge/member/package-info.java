@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge.member;
-
-import org.jspecify.annotations.NullMarked;

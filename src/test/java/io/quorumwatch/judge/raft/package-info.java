@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge.raft;
-
-import org.jspecify.annotations.NullMarked;

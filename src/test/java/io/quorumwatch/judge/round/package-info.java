@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge.round;
-
-import org.jspecify.annotations.NullMarked;

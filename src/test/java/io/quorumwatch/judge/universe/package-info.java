@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge.universe;
-
-import org.jspecify.annotations.NullMarked;

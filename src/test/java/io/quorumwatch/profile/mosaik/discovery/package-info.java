@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.profile.mosaik.discovery;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.profile.mosaik.escalation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.watcher.agent;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.watcher.bond;
+
+import org.jspecify.annotations.NullMarked;

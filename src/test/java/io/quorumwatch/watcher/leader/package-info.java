@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.watcher.leader;
+
+import org.jspecify.annotations.NullMarked;

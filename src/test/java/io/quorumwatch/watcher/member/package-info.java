@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.watcher.member;
+
+import org.jspecify.annotations.NullMarked;

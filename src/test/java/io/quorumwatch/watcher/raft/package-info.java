@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.watcher.raft;
+
+import org.jspecify.annotations.NullMarked;

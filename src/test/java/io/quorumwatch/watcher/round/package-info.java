@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.watcher.round;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.watcher.universe;
+
+import org.jspecify.annotations.NullMarked;

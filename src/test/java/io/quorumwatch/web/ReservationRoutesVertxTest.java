@@ -1,0 +1,283 @@
+package io.quorumwatch.web;
+
+import static io.quorumwatch.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.cli.CliHarness;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.fleet.FleetView;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.fleet.transport.InMemoryFleet;
+import io.quorumwatch.health.ClusterLedger;
+import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.health.Committee;
+import io.quorumwatch.health.Reading;
+import io.quorumwatch.health.SetClock;
+import io.quorumwatch.health.restart.Reservation;
+import io.quorumwatch.maintenance.MaintenanceManager;
+import io.quorumwatch.testing.TestClusters;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command line against agents a, b and c on a network in memory. The test sets the cluster's snapshot and its owner. */
+class ReservationRoutesVertxTest {
+
+    private static final List<String> AGENTS = List.of("a", "b", "c");
+
+    private final InMemoryFleet network = new InMemoryFleet();
+    private final ClusterLedger ledger = new ClusterLedger(Committee.of(3), Site.START);
+    private final SetClock clock = new SetClock(Site.START);
+    private final Map<String, Site> sites = new ConcurrentHashMap<>();
+    private final Map<String, MaintenanceManager> managers = new HashMap<>();
+    private volatile String owner = "a";
+    private volatile ClusterSnapshot snapshot;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void startAgents() throws Exception {
+        Files.writeString(directory.resolve("token"), "secret");
+        for (int member = 1; member <= 3; member++) {
+            scrape(Committee.look(3, member, Site.START).with(Signal.START_TIME, 1000));
+        }
+        for (String agent : AGENTS) {
+            start(agent);
+        }
+    }
+
+    @AfterEach
+    void stopAgents() throws Exception {
+        for (Site site : sites.values()) {
+            site.close();
+        }
+    }
+
+    @Test
+    void refusesOthersAcrossAHandoverAndRestartsUntilTheMemberHasRestartedAndServes() throws Exception {
+        assertThat(reserve("c", "server-2", "alice").out())
+                .contains("is safe", "Reserved by alice until 2026-05-01T12:05:00Z.");
+        assertThat(reserve("b", "server-2", "alice").code())
+                .as("the holder's retry")
+                .isZero();
+        assertThat(reserve("b", "server-2", "bob").code()).isOne();
+        for (String agent : AGENTS) {
+            sites.get(agent).close();
+        }
+        owner = "b";
+        for (String agent : AGENTS) {
+            start(agent);
+        }
+
+        assertThat(List.of(cli("a", "server-3"), reserve("c", "server-3", "bob")))
+                .allSatisfy(
+                        refused -> assertThat(refused.out())
+                                .contains(
+                                        "NOT safe to restart (reserved). alice has reserved the restart of server-2 until 2026-05-01T12:05:00Z"));
+
+        scrape(Committee.look(3, 2, Site.START).with(Signal.START_TIME, 2000).with(Signal.IN_GROUP, 0));
+        assertThat(cli("a", "server-3").out()).contains("(reserved)");
+        scrape(Committee.look(3, 2, Site.START).with(Signal.START_TIME, 2000));
+        assertThat(reserve("c", "server-3", "bob").code()).isZero();
+    }
+
+    @Test
+    void approvesExactlyOneOfSimultaneousRequestsToDifferentAgents() {
+        List<CompletableFuture<CliHarness.Ended>> requests = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            String agent = AGENTS.get(i);
+            String member = "server-" + (i + 1);
+            requests.add(CompletableFuture.supplyAsync(
+                    () -> reserve(agent, member, agent), task -> new Thread(task).start()));
+        }
+        assertThat(requests.stream().map(request -> request.join().code())).containsExactlyInAnyOrder(0, 1, 1);
+    }
+
+    @Test
+    void neverGrantsTwoEvenIfEveryAgentDecidesWhileTheFleetSplits() throws Exception {
+        Random random = new Random(44);
+        int grantedInAll = 0;
+        for (int round = 0; round < 30; round++) {
+            network.heal();
+            List<Future<Boolean>> claims = new ArrayList<>();
+            for (String agent : AGENTS) {
+                if (random.nextBoolean()) {
+                    network.split(Set.of(AGENTS.get(random.nextInt(3))));
+                }
+                Reservation claim = new Reservation(
+                        "cluster-" + round, "m-" + agent, agent, Site.START, Site.START.plusSeconds(60), null);
+                claims.add(managers.get(agent)
+                        .reservations()
+                        .reserve(claim)
+                        .map(claim::equals)
+                        .otherwise(false));
+                if (random.nextBoolean()) {
+                    var unused = await(Future.join(claims));
+                }
+            }
+            var unused = await(Future.join(claims));
+            int granted = (int) claims.stream().filter(Future::result).count();
+            assertThat(granted).as("round %d", round).isLessThanOrEqualTo(1);
+            grantedInAll += granted;
+        }
+        assertThat(grantedInAll).isPositive();
+    }
+
+    @Test
+    void endsWhenItExpiresOrIsReleased() {
+        assertThat(reserve("a", "server-2", "alice").code()).isZero();
+        assertThat(managers.get("b").reservations().active("acme", Site.START.plusSeconds(299)))
+                .isPresent();
+        assertThat(managers.get("b").reservations().active("acme", Site.START.plusSeconds(301)))
+                .isEmpty();
+
+        assertThat(write("c", "server-2", "--release").outLines())
+                .containsExactly("Released the reservation of server-2.");
+        assertThat(write("c", "server-2", "--release").outLines()).containsExactly("server-2 has no reservation.");
+        assertThat(cli("a", "server-3").code()).isZero();
+    }
+
+    @Test
+    void reservesNothingIfTheRestartIsUnsafe() {
+        scrape(Committee.look(3, 3, Site.START).with(Signal.IN_GROUP, 0));
+        assertThat(reserve("c", "server-2", "alice").code()).isOne();
+        assertNothingReserved();
+    }
+
+    @Test
+    void aDeadMemberMayBeStartedDespiteAReservation() {
+        assertThat(reserve("a", "server-2", "alice").code()).isZero();
+        scrape(Committee.look(3, 1, Site.START).linked("server-3", false));
+        scrape(Committee.look(3, 2, Site.START).linked("server-3", false));
+        ledger.hear(Reading.of("server-3").at(Site.START).failed(ScrapeFailure.REFUSED));
+        show();
+        assertThat(cli("a", "server-3").out())
+                .contains("is safe to restart (already-down)")
+                .doesNotContain("Reserved");
+    }
+
+    @Test
+    void reservesNothingInAMinorityOrBesideAnAgentThatDoesNotKnowReservations() {
+        network.split(Set.of("a"));
+        CliHarness.Ended alone = reserve("a", "server-2", "alice");
+        assertThat(alone.code()).isEqualTo(3);
+        assertThat(alone.err()).contains("not reserved: only 1 of 3 agents are connected");
+
+        network.heal();
+        FleetTransport unused = network.join("older");
+        CliHarness.Ended mixed = reserve("b", "server-2", "alice");
+        assertThat(mixed.code()).isEqualTo(3);
+        assertThat(mixed.err()).contains("not reserved: agent older did not confirm it");
+        assertNothingReserved();
+    }
+
+    @Test
+    void reservesNothingThatCannotBePersisted() throws Exception {
+        Files.createDirectories(directory.resolve("a/reservations.jsonl.new/obstacle"));
+        CliHarness.Ended failed = reserve("a", "server-2", "alice");
+        assertThat(failed.code()).isEqualTo(3);
+        assertThat(failed.err()).contains("not reserved: cannot update");
+        assertNothingReserved();
+    }
+
+    @Test
+    void rejectsBadInputAndTokens() throws Exception {
+        assertThat(reserve("c", "server-9", "alice").err()).contains("unknown member");
+        assertThat(reserve("c", "server-2", " ").err()).contains("\"holder\"");
+        for (String length : List.of("5", "0s", "2d", "soon")) {
+            assertThat(write("c", "server-2", "--reserve", length).err()).contains("a duration from 10s to 24h");
+        }
+        assertThat(write("c", "server-2", "--release", "--reserve=5m").code()).isEqualTo(2);
+        Path wrong = Files.writeString(directory.resolve("wrong"), "guess");
+        CliHarness.Ended denied = cli("c", "server-2", "--reserve=5m", "--wait=1h", "--token-file=" + wrong);
+        assertThat(denied.code()).isEqualTo(2);
+        assertThat(denied.err()).contains("invalid token");
+        assertThat(sites.get("a")
+                        .get("/api/v1/clusters/acme/reservations/server-2")
+                        .statusCode())
+                .isBetween(404, 405);
+        assertNothingReserved();
+    }
+
+    private void assertNothingReserved() {
+        assertThat(managers.get(owner).reservations().active("acme", Site.START))
+                .isEmpty();
+    }
+
+    private void scrape(Reading reading) {
+        ledger.hear(reading.reading());
+        show();
+    }
+
+    private void show() {
+        snapshot = ledger.snapshot(Site.START);
+        sites.values().forEach(site -> site.clusters.show(new TreeMap<>(Map.of("acme", snapshot))));
+    }
+
+    private void start(String agent) throws Exception {
+        FleetTransport transport = network.join(agent);
+        MaintenanceManager manager = new MaintenanceManager(
+                directory.resolve(agent),
+                transport,
+                cluster -> snapshot.state(),
+                schedule -> Future.succeededFuture(),
+                clock);
+        Site site = Site.inFleet(
+                new FleetSources(transport, () -> view(agent), () -> Map.of("acme", Committee.of(3))),
+                LogIntake.NONE,
+                manager);
+        await(site.vertx.deployVerticle(manager));
+        AgentConfig config = TestClusters.loadAll(Path.of("conf/quorumwatch.yaml"));
+        await(manager.configure(config.withHttp(config.http().withWriteTokenFile(directory.resolve("token")))));
+        managers.put(agent, manager);
+        sites.put(agent, site);
+        show();
+    }
+
+    private FleetView view(String self) {
+        FleetView.Watcher watcher = new FleetView.Watcher(owner, true, false, HealthStatus.READY, new JsonObject());
+        FleetView.Cluster cluster = new FleetView.Cluster("acme", List.of(owner), owner, List.of(watcher));
+        return new FleetView(self, 1, false, null, List.of(), new TreeMap<>(Map.of("acme", cluster)));
+    }
+
+    private CliHarness.Ended reserve(String agent, String member, String holder) {
+        return write(agent, member, "--reserve=5m", "--holder=" + holder);
+    }
+
+    private CliHarness.Ended write(String agent, String member, String... options) {
+        return cli(
+                agent,
+                member,
+                Stream.concat(Stream.of(options), Stream.of("--token-file=" + directory.resolve("token")))
+                        .toArray(String[]::new));
+    }
+
+    private CliHarness.Ended cli(String agent, String member, String... options) {
+        Stream<String> command = Stream.of(
+                "safe-to-restart",
+                "acme",
+                member,
+                "--url=127.0.0.1:" + sites.get(agent).port());
+        return CliHarness.ofProgram()
+                .run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    }
+}

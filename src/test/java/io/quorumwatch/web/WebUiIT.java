@@ -1,0 +1,127 @@
+package io.quorumwatch.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.browser.Browser;
+import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.HttpProbe;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The web UI in Chromium, served by a real agent that watches real etcd or the simulated cluster of the demo. */
+class WebUiIT {
+
+    private static final String TOKEN = "s3cret-token";
+
+    @Test
+    void followsAKilledEtcdMemberToResolutionAndAcrossAnAgentRestart(@TempDir Path journal) throws IOException {
+        try (EtcdCluster etcd = EtcdCluster.start(3);
+                Browser browser = Browser.start()) {
+            int victim = etcd.follower(etcd.indexOf(etcd.awaitLeader(Waiting.LIMIT)));
+            String cause = "Member stopped: " + etcd.member(victim).name();
+            String configuration = etcd.configuration("etcd.prod").replace("directory: none", "directory: " + journal);
+            Path token = Files.writeString(journal.resolve("write.token"), TOKEN);
+            String incident;
+            try (AgentProcess agent =
+                    AgentProcess.run(configuration.replace("http: {", "http: {write-token-file: " + token + ", "))) {
+                browser.open(agent.http().base());
+                browser.awaitText(
+                        "main",
+                        "Tolerates 1 failure",
+                        "Peer connections",
+                        etcd.member(0).metrics().toString());
+                browser.awaitText("[data-chart=database]", "Database size", "KiB");
+                browser.awaitCount(".graph .link.good", 3);
+
+                startsAndEndsMaintenance(
+                        browser, agent.http(), etcd.member(victim).name());
+
+                etcd.kill(victim);
+                browser.awaitText(".cause", cause, "Next step");
+                browser.awaitText(".node.down", etcd.member(victim).name());
+                browser.click(".members button");
+                browser.awaitText(".members [role=status]", "No.");
+                assertThat(browser.texts("main").get(0).toLowerCase(Locale.ROOT))
+                        .containsSubsequence("next step", "conditions")
+                        .doesNotContain("bond", "committee", "undefined");
+                browser.checkLayout("etcd-cluster");
+
+                browser.click(".cause a");
+                browser.awaitText(".timeline", "down or unreachable", "Incident opened");
+                browser.awaitText("[data-chart=database]", etcd.member(victim).name() + " no data");
+                browser.checkLayout("etcd-incident");
+                incident = agent.http()
+                        .get("/api/v1/incidents")
+                        .json()
+                        .at("/incidents/0/id")
+                        .asText();
+
+                etcd.restart(victim);
+                browser.awaitText(".timeline", "Incident resolved");
+                assertThat(browser.texts(".cause").get(0)).doesNotContain("The incident is resolved");
+                browser.leave();
+                assertThat(agent.stop()).isEqualTo(AgentProcess.TERMINATED);
+            }
+            try (AgentProcess agent = AgentProcess.run(configuration)) {
+                browser.open(agent.http().base().resolve("/#/incidents/" + HttpProbe.encoded(incident)));
+                browser.awaitText("main", "Resolved", incident);
+                browser.checkLayout("etcd-resolved");
+                browser.click("h1 a");
+                browser.awaitText("main", "affected for", "Resolved incidents");
+                browser.leave();
+            }
+        }
+    }
+
+    private static void startsAndEndsMaintenance(Browser browser, HttpProbe agent, String member) throws IOException {
+        browser.expectError("401");
+        browser.click("[name=start-maintenance]");
+        browser.type("#scope", member);
+        browser.type("#reason", "new disk");
+        browser.type("#token", TOKEN.substring(0, 3));
+        browser.click("dialog [type=submit]");
+        browser.awaitText("dialog [role=alert]", "invalid token");
+        assertThat(agent.get("/api/v1/maintenance").json().path("windows")).isEmpty();
+        browser.checkLayout("maintenance-dialog");
+
+        browser.type("#token", TOKEN.substring(3));
+        browser.click("dialog [type=submit]");
+        browser.awaitText("main .notice", "Maintenance on " + member + " in etcd.prod", "new disk");
+        browser.awaitCount("dialog", 0);
+
+        browser.click("nav [href='#/maintenance']");
+        browser.awaitCount("[name=end-maintenance]", 1);
+        browser.checkLayout("maintenance");
+        browser.click("[name=end-maintenance]");
+        browser.awaitCount("#token:invalid", 1);
+        browser.type("#token", TOKEN);
+        browser.click("dialog [type=submit]");
+        browser.awaitText("main", "No window is active or scheduled.");
+        assertThat(agent.get("/api/v1/maintenance").json().path("windows")).isEmpty();
+        assertThat(browser.storageAndUrls()).contains("api/v1/maintenance/").doesNotContain(TOKEN);
+        browser.click("nav [href='#/clusters']");
+    }
+
+    @Test
+    void drawsBothSidesAndBothLeadersOfAPartition() throws IOException {
+        try (AgentProcess demo = AgentProcess.demo();
+                Browser browser = Browser.start()) {
+            browser.open(demo.http().base());
+            browser.awaitCount(".node.leader.good", 1);
+            browser.awaitText("main", "Bonds", "Participants per round");
+
+            browser.click(".demo [name=partition]");
+
+            browser.awaitCount(".node.leader.bad", 2);
+            browser.awaitText(".graph .side", "2 of 3", "1 of 3");
+            browser.awaitCount(".graph .link.bad", 2);
+            browser.checkLayout("partition");
+        }
+    }
+}

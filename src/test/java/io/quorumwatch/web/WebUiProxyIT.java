@@ -1,0 +1,220 @@
+package io.quorumwatch.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.testing.browser.Browser;
+import io.quorumwatch.testing.browser.PrefixProxy;
+import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.FreePorts;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The web UI in Chromium behind a path prefix. The proxy edits a real agent's responses to mock states that are costly to produce. */
+class WebUiProxyIT {
+
+    private static final String MARKUP = "<b id=markup>text</b>";
+
+    private static AgentProcess agent;
+    private static Browser browser;
+    private PrefixProxy proxy;
+
+    @BeforeAll
+    static void start() {
+        browser = Browser.start();
+        agent = AgentProcess.run("""
+                http: {listen: "127.0.0.1:0"}
+                agent: {id: agent-a, journal-directory: none}
+                maintenance:
+                  - {clusters: [acme], members: [m2], until: "%s", reason: "%s"}
+                clusters:
+                  - name: acme
+                    profile: etcd
+                    members:
+                      - {name: m1, metrics: "http://127.0.0.1:%s"}
+                      - {name: m2, metrics: "http://127.0.0.1:%s"}
+                """.formatted(
+                        Instant.now().plusSeconds(7200),
+                        MARKUP,
+                        FreePorts.takeStable(1).get(0),
+                        FreePorts.takeStable(1).get(0)));
+    }
+
+    @AfterAll
+    static void stop() {
+        if (agent != null) {
+            agent.close();
+        }
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @BeforeEach
+    void startProxy() throws IOException {
+        proxy = new PrefixProxy(agent.http());
+    }
+
+    @AfterEach
+    void stopProxy() {
+        try {
+            browser.leave();
+        } finally {
+            proxy.close();
+        }
+    }
+
+    @Test
+    void sortsAndFilters300ClustersWithoutARequestForEach() throws IOException {
+        proxy.edit("/api/v1/clusters", json -> {
+            ObjectNode template =
+                    ((ObjectNode) json.at("/clusters/0")).putNull("incident").put("looked", true);
+            ArrayNode clusters = json.putArray("clusters");
+            for (int i = 1; i <= 300; i++) {
+                String status = Map.of(250, "not_ready", 120, "affected").getOrDefault(i, "ready");
+                clusters.add(template.deepCopy()
+                        .put("name", "c" + i)
+                        .put("status", status)
+                        .put("stale", i == 200));
+            }
+        });
+        browser.open(proxy.page(""));
+
+        browser.awaitCount(".clusters .strip", 300);
+        assertThat(browser.texts(".clusters b")).startsWith("c250", "c200", "c120", "c1", "c2");
+        browser.awaitText(".notice", "No current data for c200");
+        browser.checkLayout("overview");
+        browser.type("input", "C12");
+        browser.awaitCount(".clusters li", 11);
+        browser.click(".totals .warning");
+        assertThat(browser.texts(".clusters b")).containsExactly("c120");
+        assertThat(proxy.requested()).noneMatch(path -> path.startsWith("/api/v1/clusters/"));
+    }
+
+    @Test
+    void marksTheDataAsStaleUntilTheAgentRespondsAgain() throws IOException {
+        browser.open(proxy.page("#acme"));
+        browser.awaitText(".members", "never reached");
+        browser.expectError("502");
+
+        proxy.setFailing(true);
+        browser.awaitText(".stale-banner", "This data is stale", "502", "Last update at");
+        browser.awaitText(".overall", "Unknown");
+        browser.awaitCount(".stale .node.down", 2);
+        browser.checkLayout("stale");
+
+        proxy.setFailing(false);
+        browser.awaitCount(".stale-banner", 0);
+    }
+
+    @Test
+    void showsMaintenanceOnEveryPageAndForeignTextAsText() {
+        proxy.edit(
+                "/api/v1/clusters/acme",
+                json -> ((ObjectNode) json.at("/members/0")).put("name", MARKUP).put("error", MARKUP));
+        Map.of("clusters", "acme", "incidents", "Incidents", "maintenance", "Maintenance", "fleet", "No fleet")
+                .forEach((page, title) -> {
+                    browser.open(proxy.page("#/" + page));
+                    browser.awaitText("h1", title);
+                    browser.awaitText(".notice", "Maintenance on m2 in acme", MARKUP);
+                    assertThat(browser.texts("#markup")).isEmpty();
+                });
+    }
+
+    @Test
+    void listsConditionsWorstFirstAndMembersWithWholeNamesAndServingState() throws IOException {
+        String longName = "etcd-0.etcd-headless.storage.svc.cluster.local:2379";
+        proxy.edit("/api/v1/clusters/acme", json -> {
+            ObjectNode template = (ObjectNode) json.at("/members/0");
+            ArrayNode members = json.putArray("members");
+            for (String name : List.of(longName, "127.0.0.1:35001", "m1")) {
+                members.add(template.deepCopy().put("name", name).without("serving"));
+            }
+            ((ObjectNode) members.get(0))
+                    .putObject("serving")
+                    .put("state", "not-serving")
+                    .put("reason", "cut-off")
+                    .put("since", "2026-01-01T00:00:00Z");
+            ((ObjectNode) members.get(1)).putObject("serving").put("state", "unknown");
+            ((ObjectNode) members.get(2)).put("up", true).putNull("failure");
+            ArrayNode findings = json.putArray("findings");
+            for (String key : List.of("grpc-slow warning", "wrong-url page", "quorum-lost critical")) {
+                findings.addObject()
+                        .put("condition", key.split(" ", -1)[0])
+                        .put("severity", key.split(" ", -1)[1])
+                        .put("state", "firing")
+                        .put("since", "2026-01-0" + findings.size() + "T00:00:00Z")
+                        .putNull("subject");
+            }
+        });
+        browser.open(proxy.page("#acme"));
+
+        browser.awaitText(".conditions", "Quorum lost");
+        assertThat(browser.texts(".conditions").get(0)).containsSubsequence("Quorum lost", "Wrong URL", "gRPC slow");
+        assertThat(browser.texts(".node .name")).containsExactly("127.0.0.1:35001", longName, "m1");
+        assertThat(browser.texts(".members [data-label=Serving]"))
+                .satisfiesExactly(
+                        unknown -> assertThat(unknown).contains("Unknown"),
+                        cutOff -> assertThat(cutOff).contains("Not serving", "Cut off since 2026-01-01"),
+                        absent -> assertThat(absent).isEqualTo("–"));
+
+        proxy.edit(
+                "/api/v1/clusters/acme/safe-to-restart?member=m1",
+                json -> json.removeAll()
+                        .put("safe", true)
+                        .put("message", "Quorum holds. Rounds stop.")
+                        .putArray("warnings")
+                        .add("Rounds stop."));
+        browser.click(".members button");
+        browser.awaitText(".advice .notice.warning", "Rounds stop.");
+        assertThat(browser.texts(".advice").get(0))
+                .startsWith("Yes. Quorum holds.")
+                .containsOnlyOnce("Rounds stop.");
+        browser.checkLayout("long-names");
+    }
+
+    @Test
+    void explainsHowToEnableMaintenanceWrites() {
+        browser.open(proxy.page("#/maintenance"));
+        browser.click("[name=start-maintenance]");
+
+        browser.awaitText("dialog", "Writes are disabled", "http.write-token-file");
+        assertThat(browser.texts("dialog input, [name=end-maintenance]")).isEmpty();
+    }
+
+    @Test
+    void showsTheProblemsOfAFleet() throws IOException {
+        proxy.edit("/api/v1/fleet", json -> {
+            json.put("enabled", true);
+            json.putArray("cut_off").addObject().put("agent", "agent-a").put("cluster", "acme");
+            json.putArray("assignments").addObject().put("cluster", "acme").putArray("agents");
+            json.putArray("disagreements")
+                    .addObject()
+                    .put("cluster", "acme")
+                    .putObject("statuses")
+                    .put("agent-b", "ready");
+        });
+        browser.open(proxy.page(""));
+        browser.click("nav [href='#/fleet']");
+
+        browser.awaitText("main", "agent-a this agent", "Cut off from acme", "Disagreements", "agent-b", "Not watched");
+        browser.checkLayout("fleet");
+    }
+
+    @Test
+    void explainsALinkToAnUnknownIncident() {
+        browser.open(proxy.page("#/incidents/expired"));
+
+        browser.awaitText("main", "Incident not found", "expired");
+        assertThatThrownBy(browser::leave).hasMessageContainingAll("incidents/expired", "404");
+    }
+}
