@@ -14,7 +14,9 @@ public record Stability(Instant lastDropout, boolean repeated, boolean interrupt
 
     static final Stability STABLE = new Stability(Instant.MIN, false, false);
 
-    private static final Duration AFTER_ONE = Duration.ofSeconds(30);
+    /** How long a member must serve after one dropout before it is relied on. */
+    public static final Duration AFTER_ONE = Duration.ofSeconds(30);
+
     private static final Duration AFTER_SEVERAL = Duration.ofMinutes(2);
     private static final Duration MEMORY = Duration.ofMinutes(5);
 

@@ -55,6 +55,10 @@ final class ServingRules implements RaftRules.Part {
 
     @Override
     public Duration timeToShow(Verdict fired) {
+        if (MEMBER_NOT_SERVING.isOf(fired)) {
+            // A new agent does not know when the member last dropped out.
+            return Stability.AFTER_ONE;
+        }
         return APPLY_STALLED.isOf(fired) || NO_SERVING_MEMBER.isOf(fired) ? MIN_STALL : Duration.ZERO;
     }
 
