@@ -55,8 +55,8 @@ maven() {
   if mvn -v 2>/dev/null | sed -n '1s/.*Maven \([0-9]*\)\.\([0-9]*\).*/\1 \2/p' | {
     read -r major minor && { [ "$major" -gt 3 ] || { [ "$major" -eq 3 ] && [ "$minor" -ge 8 ]; }; }
   }; then
-    mvn --batch-mode --no-transfer-progress --file "$home/pom.xml" "$@"
+    nice -n "${niceness:-0}" mvn --batch-mode --no-transfer-progress --file "$home/pom.xml" "$@"
   else
-    sh "$home/mvnw" --batch-mode --no-transfer-progress --file "$home/pom.xml" "$@"
+    nice -n "${niceness:-0}" sh "$home/mvnw" --batch-mode --no-transfer-progress --file "$home/pom.xml" "$@"
   fi
 }
