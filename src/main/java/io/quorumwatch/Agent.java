@@ -7,6 +7,7 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.FleetTransports;
 import io.quorumwatch.fleet.transport.SubscriberEndpoint;
@@ -25,7 +26,6 @@ import io.quorumwatch.time.PauseWatch;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.time.Timers;
 import io.quorumwatch.watcher.Watchers;
-import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.web.WebFace;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * The whole agent as one verticle: deploy it, and it watches, judges and serves until it is undeployed.
  *
  * <p>This is the one place where the order of start and stop is written down. Consumers start before producers, so that nothing is
- * said to nobody: faces and subscribers first, then the watchers, then the log followers and the scraper. They stop in reverse. The HTTP
+ * said to nobody: the outputs and the health aggregator first, then the watchers, then the log followers and the scraper. They stop in reverse. The HTTP
  * server is the very first, so that probes learn at once that the agent lives, and is not ready yet; the paths that no probe asks for are
  * made ready last.
  */
@@ -134,7 +134,8 @@ public final class Agent extends VerticleBase {
         fleet = transport == null
                 ? null
                 : new FleetAssembly(transport, profiles, subscribers, sources, inForce, discovery, clock);
-        http = new HttpAssembly(config, web, List.copyOf(routes), subscribers, sources, fleet == null ? null : fleet.sources(), clock);
+        http = new HttpAssembly(
+                config, web, List.copyOf(routes), subscribers, sources, fleet == null ? null : fleet.sources(), clock);
         face = http.face();
     }
 
@@ -231,7 +232,8 @@ public final class Agent extends VerticleBase {
             return subscribers.tell(next.notification()).compose(changed -> fleet.reload(next));
         }
         inForce.ask(next);
-        return subscribers.tell(next.notification())
+        return subscribers
+                .tell(next.notification())
                 .compose(changed -> discovery.watch(next))
                 .compose(found -> inForce.isAsked(next) ? inForce.apply(found) : inForce.applied());
     }

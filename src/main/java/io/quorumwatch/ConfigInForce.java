@@ -50,7 +50,12 @@ final class ConfigInForce {
     private Future<Void> applied = Future.succeededFuture();
 
     public ConfigInForce(
-            AgentConfig asked, WatchPlans plans, Subscribers subscribers, Watchers watchers, Sources sources, AgentPulse pulse) {
+            AgentConfig asked,
+            WatchPlans plans,
+            Subscribers subscribers,
+            Watchers watchers,
+            Sources sources,
+            AgentPulse pulse) {
         this.asked = asked;
         this.found = asked;
         this.plans = plans;
@@ -142,7 +147,9 @@ final class ConfigInForce {
                 .toList());
         return subscribers.present(changed).compose(left -> {
             Remembered seeded = new Remembered(left.until(), seeds.values(), List.of(), Untold.NOTHING);
-            return watch(others, left).transform(stopped -> subscribers.seed(seeded)).compose(done -> watch(next, seeded));
+            return watch(others, left)
+                    .transform(stopped -> subscribers.seed(seeded))
+                    .compose(done -> watch(next, seeded));
         });
     }
 

@@ -75,7 +75,8 @@ final class FleetAssembly {
         observer = new ClusterObserver(subscribers, subscribers.localHealth(), sources.checkpoints());
         coordinator =
                 new FleetCoordinator(transport, replicas, Version.TEXT, new Monitor(), sources.checkpoints(), clock);
-        subscribers.health()
+        subscribers
+                .health()
                 .useOverlay(new FleetHealth(
                         coordinator, () -> subscribers.board().picture().open(), observer.localHealth(), clock));
         subscribers.notifier().useGate(new FleetGate(coordinator));
@@ -194,7 +195,8 @@ final class FleetAssembly {
                 return apply(seeds).andThen(done -> {
                     subscribers.localIncidents().retain(clusters);
                     // The meters of a cluster that has just arrived missed the opening of its incident.
-                    subscribers.metrics()
+                    subscribers
+                            .metrics()
                             .feed(ledger -> subscribers.board().picture().open().forEach(ledger::incident));
                 });
             });
@@ -210,7 +212,9 @@ final class FleetAssembly {
         public void persist(ClusterMemory memory) {
             // The addresses identify the cluster if it has another name after a restart.
             WatchPlan plan = configuredPlans.get(memory.watched());
-            subscribers.journal().keep(plan == null ? memory : ClusterMemory.of(plan, memory.at(), null, memory.standing()));
+            subscribers
+                    .journal()
+                    .keep(plan == null ? memory : ClusterMemory.of(plan, memory.at(), null, memory.standing()));
         }
     }
 }

@@ -10,7 +10,6 @@ import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.health.AgentIdentity;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
-import io.quorumwatch.health.ExpectedCluster;
 import io.quorumwatch.health.HealthAggregator;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.incident.IncidentBoard;
@@ -34,10 +33,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who listens to readings and verdicts and keeps what they say: for the HTTP server to show, for the metrics, the log and those who are to
- * be told.
- */
+/** The verticles behind the watchers: the health aggregator, incidents, the journal, notifications, maintenance, metrics and the log. */
 final class Subscribers {
 
     private final WatchPlans plans;
@@ -74,8 +70,10 @@ final class Subscribers {
         this.clock = clock;
         String id = config.agent().id();
         snapshot = new HealthSnapshot(clock.wall());
-        health = new HealthAggregator(new AgentIdentity(id, Version.TEXT, clock.wall()), snapshot, clusterSnapshots, clock);
-        metrics = new MetricsBinder(new MetricsLedger(Version.TEXT, id, clock.wall(), clusterSnapshots), List.of(), registry, clock);
+        health = new HealthAggregator(
+                new AgentIdentity(id, Version.TEXT, clock.wall()), snapshot, clusterSnapshots, clock);
+        metrics = new MetricsBinder(
+                new MetricsLedger(Version.TEXT, id, clock.wall(), clusterSnapshots), List.of(), registry, clock);
         OwnPart storage = new OwnPart("journal", Condition.JOURNAL_UNWRITABLE, health, self);
         journalNews = new JournalNews(metrics, storage);
         journal = new Journal(config.agent().journalDirectory(), id, journalNews, clock);

@@ -1,6 +1,5 @@
 package io.quorumwatch;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -78,7 +77,8 @@ class ArchitectureTest {
                 "source",
                 "state",
                 "time");
-        onlyKnows("fleet", "bus", "catalogue", "config", "health", "incident.journal", "source", "state", "time", "disk");
+        onlyKnows(
+                "fleet", "bus", "catalogue", "config", "health", "incident.journal", "source", "state", "time", "disk");
         onlyKnows("maintenance", "config", "disk", "fleet.transport", "health.restart", "state", "time");
         onlyKnows("notify", "bus", "catalogue", "client", "config", "health", "incident.journal", "disk", "time");
         onlyKnows("state", "bus", "catalogue", "config", "time");
@@ -88,7 +88,20 @@ class ArchitectureTest {
         onlyKnows("incident", "desk", "health", "state", "bus", "catalogue", "config", "disk", "time");
         onlyKnows("log", "health", "state", "bus", "catalogue", "config", "time");
         onlyKnows("metrics", "fleet", "health", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("web", "generate", "fleet", "maintenance", "incident", "health", "state", "source.logs", "bus", "catalogue", "client", "config", "time");
+        onlyKnows(
+                "web",
+                "generate",
+                "fleet",
+                "maintenance",
+                "incident",
+                "health",
+                "state",
+                "source.logs",
+                "bus",
+                "catalogue",
+                "client",
+                "config",
+                "time");
         onlyKnows("face", "metrics", "web");
     }
 
@@ -187,7 +200,9 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        in("judge"), "io.quorumwatch.watcher.*..", in("health"),
+                        in("judge"),
+                        "io.quorumwatch.watcher.*..",
+                        in("health"),
                         in("desk"),
                         in("incident"),
                         in("source.exposition"),
@@ -209,7 +224,9 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         in("source"),
                         in("profile"),
-                        in("judge"), "io.quorumwatch.watcher.*..", in("health"),
+                        in("judge"),
+                        "io.quorumwatch.watcher.*..",
+                        in("health"),
                         in("desk"),
                         in("incident"),
                         in("replay"),

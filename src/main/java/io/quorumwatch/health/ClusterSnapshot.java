@@ -4,7 +4,6 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -25,7 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param rounds the rounds of the last hour, the oldest first
  */
 public record ClusterSnapshot(
-        ClusterState state, VerdictTable table, List<RoundPoint> rounds, Instant declaredAt, Instant at, boolean looked) {
+        ClusterState state,
+        VerdictTable table,
+        List<RoundPoint> rounds,
+        Instant declaredAt,
+        Instant at,
+        boolean looked) {
 
     static ClusterSnapshot initial(WatchPlan plan, Instant now) {
         return new ClusterSnapshot(ClusterState.initial(plan), VerdictTable.EMPTY, List.of(), now, now, false);
@@ -36,7 +40,8 @@ public record ClusterSnapshot(
         if (plan.equals(state.plan())) {
             return this;
         }
-        VerdictTable retained = table.without(verdict -> verdict.state() == VerdictState.OK && !plan.concerns().contains(verdict.concern()));
+        VerdictTable retained = table.without(verdict ->
+                verdict.state() == VerdictState.OK && !plan.concerns().contains(verdict.concern()));
         return next(state.withPlan(plan), retained, rounds, now);
     }
 
@@ -82,7 +87,15 @@ public record ClusterSnapshot(
         for (ObservedMember member : state.members()) {
             String name = member.name();
             boolean inGroup = state.membership().group().contains(name);
-            members.put(name, new MemberSnapshot(name, member.config().role(), inGroup, role(member), member.latest(), member.lastSuccess()));
+            members.put(
+                    name,
+                    new MemberSnapshot(
+                            name,
+                            member.config().role(),
+                            inGroup,
+                            role(member),
+                            member.latest(),
+                            member.lastSuccess()));
         }
         return members;
     }
@@ -103,18 +116,26 @@ public record ClusterSnapshot(
 
     /** The conditions that are true, or cannot be evaluated although the cluster exports what they need. */
     public List<Verdict> findings() {
-        return table.verdicts().filter(verdict -> verdict.state() != VerdictState.OK && !isBlindSpot(verdict)).toList();
+        return table.verdicts()
+                .filter(verdict -> verdict.state() != VerdictState.OK && !isBlindSpot(verdict))
+                .toList();
     }
 
     /** The conditions for which the cluster exports no input, sorted. */
     public List<String> blindSpots() {
-        return table.verdicts().filter(ClusterSnapshot::isBlindSpot).map(Verdict::condition).distinct().toList();
+        return table.verdicts()
+                .filter(ClusterSnapshot::isBlindSpot)
+                .map(Verdict::condition)
+                .distinct()
+                .toList();
     }
 
     /** A value in the evidence of a cluster-wide condition; null while that is unknown. */
     public @Nullable Object figure(Condition condition, String figure) {
         Verdict verdict = table.verdict(condition.key(), null);
-        return verdict == null || verdict.state() == VerdictState.UNKNOWN ? null : verdict.evidence().get(figure);
+        return verdict == null || verdict.state() == VerdictState.UNKNOWN
+                ? null
+                : verdict.evidence().get(figure);
     }
 
     private static boolean isBlindSpot(Verdict verdict) {

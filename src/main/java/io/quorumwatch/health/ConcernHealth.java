@@ -40,13 +40,20 @@ final class ConcernHealth implements Component {
         this.pauses = pauses;
         startupEnd = now.plus(cluster.maximumAge());
         String name = cluster.name() + "/" + concern.word();
-        health = new ComponentHealth(name, HealthStatus.NOT_READY, Standing.NOT_LOOKED_YET, now, now, cluster.critical(), Map.of());
+        health = new ComponentHealth(
+                name, HealthStatus.NOT_READY, Standing.NOT_LOOKED_YET, now, now, cluster.critical(), Map.of());
     }
 
     void configure(ExpectedCluster next) {
         cluster = next;
         health = new ComponentHealth(
-                health.name(), health.status(), health.reason(), health.since(), health.judgedAt(), next.critical(), health.details());
+                health.name(),
+                health.status(),
+                health.reason(),
+                health.since(),
+                health.judgedAt(),
+                next.critical(),
+                health.details());
         invalidate();
     }
 
@@ -63,7 +70,9 @@ final class ConcernHealth implements Component {
             verdictsHoldUntil = Instant.MIN;
         }
         if (!entries.isEmpty() || heard != null) {
-            heard = Instants.later(Objects.requireNonNullElse(heard, Instant.MIN), change.update().at());
+            heard = Instants.later(
+                    Objects.requireNonNullElse(heard, Instant.MIN),
+                    change.update().at());
             holdsUntil = Instant.MIN;
         }
     }
@@ -97,9 +106,16 @@ final class ConcernHealth implements Component {
         holdsUntil = Instants.earlier(verdictsHoldUntil, silence.nextAfter(aged));
         Standing standing = fromVerdicts.worse(Standing.silent(ofSilence(silence.at(aged)), heard));
         boolean same = standing.status() == health.status() && Objects.equals(standing.reason(), health.reason());
-        Map<String, Object> details = standing.details().equals(health.details()) ? health.details() : standing.details();
+        Map<String, Object> details =
+                standing.details().equals(health.details()) ? health.details() : standing.details();
         health = new ComponentHealth(
-                health.name(), standing.status(), standing.reason(), same ? health.since() : now, heard, cluster.critical(), details);
+                health.name(),
+                standing.status(),
+                standing.reason(),
+                same ? health.since() : now,
+                heard,
+                cluster.critical(),
+                details);
         return health;
     }
 
@@ -149,7 +165,8 @@ final class ConcernHealth implements Component {
         return aged.healthy()
                         || entries.stream()
                                 .map(VerdictEntry::condition)
-                                .anyMatch(condition -> policy.affectsAvailability(condition) || policy.isPrimary(condition))
+                                .anyMatch(condition ->
+                                        policy.affectsAvailability(condition) || policy.isPrimary(condition))
                 ? aged
                 : HealthStatus.AFFECTED;
     }

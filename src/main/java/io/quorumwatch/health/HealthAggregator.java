@@ -64,7 +64,8 @@ public final class HealthAggregator extends VerticleBase {
     private long aliveNanos;
 
     /** Writes its report to {@code snapshot}, and the clusters' states and verdicts to {@code clusters}. */
-    public HealthAggregator(AgentIdentity identity, HealthSnapshot snapshot, ClusterSnapshots clusters, AgentClock clock) {
+    public HealthAggregator(
+            AgentIdentity identity, HealthSnapshot snapshot, ClusterSnapshots clusters, AgentClock clock) {
         this.snapshot = snapshot;
         this.clock = clock;
         health = new HealthState(identity, clock.wall());
@@ -96,10 +97,15 @@ public final class HealthAggregator extends VerticleBase {
         Consumer<TableChange> subscribers = LocalChannel.TABLES.publisher(bus).andThen(addresses::publish);
         show();
         return Future.join(
-                LocalChannel.UPDATES.subscribe(bus, update -> change(() -> accept(update, subscribers))).completion(),
+                LocalChannel.UPDATES
+                        .subscribe(bus, update -> change(() -> accept(update, subscribers)))
+                        .completion(),
                 bus.localConsumer(Addresses.HEALTH, answeredByInterceptor -> {}).completion(),
-                bus.<AgentDoubt>localConsumer(Addresses.DOUBT, doubt -> change(() -> health.accept(doubt.body()))).completion(),
-                bus.<Incident>localConsumer(Addresses.INCIDENT, incident -> change(() -> health.accept(incident.body()))).completion());
+                bus.<AgentDoubt>localConsumer(Addresses.DOUBT, doubt -> change(() -> health.accept(doubt.body())))
+                        .completion(),
+                bus.<Incident>localConsumer(
+                                Addresses.INCIDENT, incident -> change(() -> health.accept(incident.body())))
+                        .completion());
     }
 
     @Override
@@ -120,7 +126,8 @@ public final class HealthAggregator extends VerticleBase {
                 }
             });
             states.keySet().retainAll(names);
-            names.forEach(name -> changes.add(states.computeIfAbsent(name, this::subscribe).completion()));
+            names.forEach(name ->
+                    changes.add(states.computeIfAbsent(name, this::subscribe).completion()));
             return Future.join(changes).mapEmpty();
         });
     }
@@ -131,7 +138,8 @@ public final class HealthAggregator extends VerticleBase {
     }
 
     private MessageConsumer<ClusterState> subscribe(String cluster) {
-        return LocalChannel.states(cluster).subscribe(vertx.eventBus(), state -> aggregation.clusters().accept(state, clock.wall()));
+        return LocalChannel.states(cluster)
+                .subscribe(vertx.eventBus(), state -> aggregation.clusters().accept(state, clock.wall()));
     }
 
     private void accept(VerdictUpdate update, Consumer<TableChange> subscribers) {

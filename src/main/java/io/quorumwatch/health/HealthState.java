@@ -49,7 +49,8 @@ public final class HealthState {
         if (cluster.equals(expected.put(cluster.name(), cluster))) {
             return;
         }
-        Map<Concern, ConcernHealth> concerns = clusters.computeIfAbsent(cluster.name(), name -> new EnumMap<>(Concern.class));
+        Map<Concern, ConcernHealth> concerns =
+                clusters.computeIfAbsent(cluster.name(), name -> new EnumMap<>(Concern.class));
         for (Concern concern : Concern.values()) {
             ConcernHealth present = concerns.get(concern);
             if (!cluster.concerns().contains(concern)) {
@@ -78,7 +79,8 @@ public final class HealthState {
     /** Ignores clusters and concerns that are not expected, so that a late update cannot bring one back. */
     public void accept(TableChange change) {
         VerdictUpdate update = change.update();
-        ConcernHealth component = clusters.getOrDefault(update.watched(), Map.of()).get(update.concern());
+        ConcernHealth component =
+                clusters.getOrDefault(update.watched(), Map.of()).get(update.concern());
         if (component != null) {
             component.accept(change);
             review(component, update.at());
@@ -125,7 +127,8 @@ public final class HealthState {
     }
 
     /** Sets the component {@code agent/<part>} until it is set again. The reason is null if it is ready. */
-    public void note(String part, HealthStatus status, @Nullable String reason, Map<String, Object> details, Instant at) {
+    public void note(
+            String part, HealthStatus status, @Nullable String reason, Map<String, Object> details, Instant at) {
         String name = ClusterConfig.AGENT + "/" + part;
         if (name.equals(AgentLoop.NAME)) {
             throw new IllegalArgumentException(name + " follows the agent's pauses only");
@@ -178,7 +181,8 @@ public final class HealthState {
         if (before == null
                 || before.status() != next.status()
                 || !Objects.equals(before.reason(), next.reason())
-                || !Objects.equals(before.details().get("severity"), next.details().get("severity"))) {
+                || !Objects.equals(
+                        before.details().get("severity"), next.details().get("severity"))) {
             edition++;
         }
     }

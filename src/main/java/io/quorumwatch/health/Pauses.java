@@ -20,7 +20,8 @@ final class Pauses {
     private AgentDoubt doubt = AgentDoubt.NONE;
 
     void add(Instant from, Instant to) {
-        pauses.removeIf(pause -> pause.to().isBefore(from.minus(RETENTION)) || pause.from().isAfter(to));
+        pauses.removeIf(pause ->
+                pause.to().isBefore(from.minus(RETENTION)) || pause.from().isAfter(to));
         if (pauses.size() == MAX_PAUSES) {
             pauses.removeFirst();
         }

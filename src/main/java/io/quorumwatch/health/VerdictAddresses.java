@@ -38,7 +38,8 @@ final class VerdictAddresses implements Handler<DeliveryContext<Object>> {
         }
         String address = Addresses.verdict(change.update().watched());
         for (Iterator<Verdict> verdicts = change.published(); verdicts.hasNext(); ) {
-            Future<Void> sent = bus.publisher(address, new DeliveryOptions().addHeader(FROM_TABLE, "true")).write(verdicts.next());
+            Future<Void> sent = bus.publisher(address, new DeliveryOptions().addHeader(FROM_TABLE, "true"))
+                    .write(verdicts.next());
             if (sent.cause() instanceof ReplyException failure && failure.failureType() == ReplyFailure.NO_HANDLERS) {
                 return;
             }

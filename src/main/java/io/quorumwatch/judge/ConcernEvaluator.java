@@ -1,11 +1,11 @@
 package io.quorumwatch.judge;
 
-import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.VerdictUpdate.Kind;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;

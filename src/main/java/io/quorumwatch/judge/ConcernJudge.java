@@ -1,7 +1,5 @@
 package io.quorumwatch.judge;
 
-import io.quorumwatch.catalogue.Timing;
-import java.util.Objects;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.LogEvent;
@@ -10,6 +8,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.judge.Assessment.Output;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -211,11 +211,15 @@ public final class ConcernJudge {
 
     /** Like {@link #judge} after {@link #read}, but in a steady cluster it evaluates only what the scrape can have changed. */
     List<Verdict> judgeScrape(Instant now) {
-        if (!timelines.areIdle() || committeeChanged || now.isBefore(unsettledUntil) || !view.state().isSteady(now)) {
+        if (!timelines.areIdle()
+                || committeeChanged
+                || now.isBefore(unsettledUntil)
+                || !view.state().isSteady(now)) {
             return judge(now);
         }
         List<Verdict> changes = new ArrayList<>(0);
-        MemberView scraped = Objects.requireNonNull(view.member(view.state().reading().member()));
+        MemberView scraped =
+                Objects.requireNonNull(view.member(view.state().reading().member()));
         rules.assessScrape(now, view, scraped, new Assessment(view, timelines, doubt, now, changes, Output.CHANGES));
         if (!changes.isEmpty()) {
             assess(now, changes, Output.CHANGES);

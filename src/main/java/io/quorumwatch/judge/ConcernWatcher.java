@@ -1,14 +1,5 @@
 package io.quorumwatch.judge;
 
-import io.quorumwatch.state.LocalChannel;
-import io.quorumwatch.state.TableChange;
-import io.quorumwatch.state.VerdictTable;
-import io.quorumwatch.state.VerdictUpdate;
-import io.vertx.core.eventbus.EventBus;
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.LogEvent;
@@ -17,6 +8,10 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Instants;
 import io.quorumwatch.time.OnContext;
@@ -25,6 +20,7 @@ import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +29,10 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -197,10 +196,13 @@ public abstract class ConcernWatcher extends VerticleBase {
     private WatchedCluster listen(WatchPlan plan, ConcernJudge judge) {
         EventBus bus = vertx.eventBus();
         String name = plan.watched();
-        WatchedCluster watched = new WatchedCluster(new ConcernEvaluator(judge, clock.nanos(), sharedState ? updates : standalone(name)));
-        watched.keep(sharedState
-                ? LocalChannel.states(name).subscribe(bus, state -> read(name, state.reading(), state))
-                : bus.<MemberReading>localConsumer(Addresses.reading(name), message -> read(name, message.body(), null)));
+        WatchedCluster watched = new WatchedCluster(
+                new ConcernEvaluator(judge, clock.nanos(), sharedState ? updates : standalone(name)));
+        watched.keep(
+                sharedState
+                        ? LocalChannel.states(name).subscribe(bus, state -> read(name, state.reading(), state))
+                        : bus.<MemberReading>localConsumer(
+                                Addresses.reading(name), message -> read(name, message.body(), null)));
         if (judge.hearsEvents()) {
             watched.keep(bus.<LogEvent>localConsumer(Addresses.event(name), message -> hear(name, message.body())));
         }
@@ -213,7 +215,8 @@ public abstract class ConcernWatcher extends VerticleBase {
         return update -> {
             TableChange change = TableChange.applying(update, Objects.requireNonNull(table.get()));
             table.set(change.after());
-            change.published().forEachRemaining(verdict -> vertx.eventBus().publish(Addresses.verdict(cluster), verdict));
+            change.published()
+                    .forEachRemaining(verdict -> vertx.eventBus().publish(Addresses.verdict(cluster), verdict));
         };
     }
 

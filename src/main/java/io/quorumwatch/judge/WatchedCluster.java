@@ -55,6 +55,8 @@ final class WatchedCluster {
     }
 
     Future<Void> unregister() {
-        return Future.join(subscriptions.stream().map(MessageConsumer::unregister).toList()).mapEmpty();
+        return Future.join(
+                        subscriptions.stream().map(MessageConsumer::unregister).toList())
+                .mapEmpty();
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The judges: one verticle per concern around pure rules.
+ * The API for rules, and the evaluator that runs them. The watchers themselves are in {@code watcher}.
  *
  * <p>After each scrape, every {@link io.quorumwatch.judge.ConcernWatcher} receives the new {@link io.quorumwatch.state.ClusterState}
  * over the bus and passes it to the cluster's {@link io.quorumwatch.judge.ConcernJudge}. The judge shows

@@ -50,7 +50,8 @@ public final class EventLog extends VerticleBase {
         var incidents = bus.<Incident>localConsumer(
                 Addresses.INCIDENT, message -> log(List.of(IncidentStory.entry(message.body()))));
         var tables = LocalChannel.TABLES.subscribe(bus, this::accept);
-        return Future.all(tables.completion(), reports.completion(), doubts.completion(), incidents.completion(), subscribe());
+        return Future.all(
+                tables.completion(), reports.completion(), doubts.completion(), incidents.completion(), subscribe());
     }
 
     /** Logs events of these clusters from now on, as after a reload. May be called from any thread. */
@@ -100,7 +101,8 @@ public final class EventLog extends VerticleBase {
         }
 
         private void look(ClusterState state) {
-            log(looks.take(state, condition -> table.state(condition, state.reading().member())));
+            log(looks.take(
+                    state, condition -> table.state(condition, state.reading().member())));
         }
     }
 

@@ -1,10 +1,6 @@
 package io.quorumwatch.log;
 
 import io.quorumwatch.bus.Figures;
-import io.quorumwatch.bus.OnTopic;
-import io.quorumwatch.bus.Severity;
-import io.quorumwatch.bus.Topic;
-import io.quorumwatch.bus.TopicTable;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
@@ -13,8 +9,6 @@ import io.quorumwatch.state.VerdictEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +17,6 @@ import org.slf4j.event.Level;
 
 /** Turns the changes of one cluster's verdict table into log entries: transitions of conditions, and finalized rounds. Pure. */
 final class VerdictLogger {
-
 
     private static final Set<String> AGENT_REASONS =
             Set.of(UnknownReason.PAUSED.word(), UnknownReason.CLOCK_JUMPED.word());

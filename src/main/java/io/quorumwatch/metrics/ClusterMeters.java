@@ -73,7 +73,8 @@ final class ClusterMeters {
     }
 
     private void addConditions() {
-        cluster.conditions().forEach(key -> transitions.computeIfAbsent(key, name -> new long[VerdictState.values().length]));
+        cluster.conditions()
+                .forEach(key -> transitions.computeIfAbsent(key, name -> new long[VerdictState.values().length]));
     }
 
     void update(ClusterState next) {
@@ -187,7 +188,8 @@ final class ClusterMeters {
     }
 
     private boolean isCurrent(VerdictEntry entry, Instant now) {
-        return table.confirmedAt(entry).plus(VERDICTS_LAST).isAfter(now) && !Condition.CLUSTER_NOT_READY.isOf(entry.verdict());
+        return table.confirmedAt(entry).plus(VERDICTS_LAST).isAfter(now)
+                && !Condition.CLUSTER_NOT_READY.isOf(entry.verdict());
     }
 
     boolean judges(String condition) {

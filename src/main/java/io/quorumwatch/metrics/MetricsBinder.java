@@ -71,7 +71,8 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
         var tables = LocalChannel.TABLES.subscribe(bus, change -> ledger.count(change.update()));
         registration = CollectorRegistration.register(registry, this::collect);
         pages = new PageQueue(context, registration.registry());
-        return Future.all(health.completion(), doubt.completion(), incidents.completion(), tables.completion(), subscribe());
+        return Future.all(
+                health.completion(), doubt.completion(), incidents.completion(), tables.completion(), subscribe());
     }
 
     @Override
@@ -129,7 +130,9 @@ public final class MetricsBinder extends VerticleBase implements MetricsPages {
         for (MeteredCluster cluster : watched) {
             if (!gone.remove(cluster.name())) {
                 ledger.followsIncidents(cluster.name());
-                changes.add(subscriptions.computeIfAbsent(cluster.name(), this::subscribe).completion());
+                changes.add(subscriptions
+                        .computeIfAbsent(cluster.name(), this::subscribe)
+                        .completion());
             }
         }
         for (String cluster : gone) {

@@ -132,12 +132,10 @@ public final class MetricsLedger {
         collectComponents(Objects.requireNonNull(families.get(MetricNames.COMPONENT_STATUS)));
         // The library sorts samples by their labels, which is cheaper when they are partly in order.
         for (String watched : new TreeSet<>(clusters.keySet())) {
-            in(
-                    watched,
-                    cluster -> {
- cluster.refresh(snapshots);
- families.forEach((family, samples) -> ClusterFamilies.collect(family, samples, cluster, now));
-});
+            in(watched, cluster -> {
+                cluster.refresh(snapshots);
+                families.forEach((family, samples) -> ClusterFamilies.collect(family, samples, cluster, now));
+            });
         }
         return new MetricSnapshots(families.values().stream()
                 .map(FamilySamples::snapshot)

@@ -26,7 +26,9 @@ final class ChangeReporter {
             return;
         }
         HealthChange current = HealthChange.of(report, cluster);
-        if (lastHealth == null || lastHealth.status() != current.status() || !lastHealth.reasons().equals(current.reasons())) {
+        if (lastHealth == null
+                || lastHealth.status() != current.status()
+                || !lastHealth.reasons().equals(current.reasons())) {
             lastHealth = current;
             listener.accept(current);
         }

@@ -97,7 +97,10 @@ public final class Replay {
 
     private ReplayedAgent start(@Nullable ReplayedAgent previous, Consumer<? super BusMessage> changes, Instant now) {
         ReplayedAgent agent = new ReplayedAgent(
-                clusters.stream().map(ReplayedCluster::plan).toList(), declared, new ReplayedAgent.Listeners(changes, health, advice), now);
+                clusters.stream().map(ReplayedCluster::plan).toList(),
+                declared,
+                new ReplayedAgent.Listeners(changes, health, advice),
+                now);
         for (int i = 0; previous != null && i < clusters.size(); i++) {
             ClusterMemory memory = previous.memory(clusters.get(i).name(), restartAt);
             clusters.set(i, fresh.get(i).get());

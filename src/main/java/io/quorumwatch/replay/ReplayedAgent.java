@@ -74,7 +74,8 @@ final class ReplayedAgent {
             state = ClusterState.initial(plan);
             incidents = new IncidentLifecycle(plan);
             evaluators = Watchers.rulesFor(plan).stream()
-                    .map(rules -> new ConcernEvaluator(new ConcernJudge(plan, rules), nanos(), ReplayedAgent.this::aggregate))
+                    .map(rules ->
+                            new ConcernEvaluator(new ConcernJudge(plan, rules), nanos(), ReplayedAgent.this::aggregate))
                     .toList();
         }
     }
@@ -83,7 +84,8 @@ final class ReplayedAgent {
         this.listeners = listeners;
         now = start;
         nextUniverseHeartbeat = start;
-        aggregation = new Aggregation(new ClusterSnapshots(), new HealthState(new AgentIdentity("replay", "", start), start));
+        aggregation =
+                new Aggregation(new ClusterSnapshots(), new HealthState(new AgentIdentity("replay", "", start), start));
         aggregation.watch(plans, start);
         universes = new UniversePanel(plans);
         plans.forEach(plan -> clusters.put(plan.watched(), new Cluster(plan)));
@@ -143,7 +145,8 @@ final class ReplayedAgent {
     }
 
     private Instant nextDeadline(Instant idleUntil) {
-        Instant next = Instants.earlier(universes.nextChange(now), now.isBefore(idleUntil) ? now.plus(IDLE_TICK) : Instant.MAX);
+        Instant next = Instants.earlier(
+                universes.nextChange(now), now.isBefore(idleUntil) ? now.plus(IDLE_TICK) : Instant.MAX);
         for (Cluster cluster : clusters.values()) {
             for (ConcernEvaluator evaluator : cluster.evaluators) {
                 next = Instants.earlier(next, evaluator.judge().nextChange(now));
@@ -195,7 +198,8 @@ final class ReplayedAgent {
             if (cluster.incidents.isUrgent() || (ticks && cluster.incidents.isDue(now))) {
                 Optional.ofNullable(cluster.incidents.evaluate(now)).ifPresent(listeners.messages());
             }
-            cluster.reporter.advice(Objects.requireNonNull(aggregation.clusters().cluster(name)), now);
+            cluster.reporter.advice(
+                    Objects.requireNonNull(aggregation.clusters().cluster(name)), now);
         }
         changed.clear();
     }

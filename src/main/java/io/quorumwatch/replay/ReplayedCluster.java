@@ -1,21 +1,14 @@
 package io.quorumwatch.replay;
 
-import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.EventKind;
-import io.quorumwatch.bus.HealthReport;
-import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.incident.IncidentLifecycle;
-import io.quorumwatch.incident.Readiness;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.logs.LogReader;
 import io.quorumwatch.source.exposition.ExpositionLimits;
@@ -25,7 +18,6 @@ import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.PageFormat;
-import io.quorumwatch.state.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -39,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One cluster in a replay: turns recorded scrapes and lines into readings and log events. */
 final class ReplayedCluster {
-
 
     private final ClusterConfig cluster;
     private final LookReader reader;
@@ -143,7 +134,9 @@ final class ReplayedCluster {
     @Nullable
     LogEvent follow(String member, Instant now) {
         MemberConfig config = members.get(member);
-        return config == null ? null : new LogEvent(cluster.name(), member, config.role(), now, now, EventKind.LOG_FOLLOWED, Map.of(), "");
+        return config == null
+                ? null
+                : new LogEvent(cluster.name(), member, config.role(), now, now, EventKind.LOG_FOLLOWED, Map.of(), "");
     }
 
     Set<String> memberNames() {

@@ -1,8 +1,8 @@
 package io.quorumwatch.state;
 
-import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.Instants;
@@ -106,7 +106,9 @@ public final class ClusterState {
         service = served;
         boolean routine = member.repeats(previous)
                 && membership.equals(before.membership)
-                && served.get(position).serving().equals(before.service.get(position).serving());
+                && served.get(position)
+                        .serving()
+                        .equals(before.service.get(position).serving());
         steadySince = routine && before.steadySince != null ? before.steadySince : at;
     }
 

@@ -23,7 +23,8 @@ public final class LocalChannel<T> {
     public static final LocalChannel<TableChange> TABLES = new LocalChannel<>("quorumwatch.internal.tables");
 
     private static final LocalCodec CODEC = new LocalCodec();
-    private static final DeliveryOptions LOCAL = new DeliveryOptions().setLocalOnly(true).setCodecName(CODEC.name());
+    private static final DeliveryOptions LOCAL =
+            new DeliveryOptions().setLocalOnly(true).setCodecName(CODEC.name());
     private static final Set<EventBus> REGISTERED = Collections.newSetFromMap(new WeakHashMap<>());
 
     private final String address;

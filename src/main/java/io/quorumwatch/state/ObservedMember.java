@@ -1,6 +1,5 @@
 package io.quorumwatch.state;
 
-import java.util.List;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
@@ -10,6 +9,7 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +18,17 @@ public final class ObservedMember {
 
     /** The signals that describe a member's place in its group, and do not change in a healthy cluster. */
     private static final List<Signal> STRUCTURAL = List.of(
-            Signal.LEADS, Signal.HEARS_LEADER, Signal.ELECTIONS, Signal.LEADER_CHANGES, Signal.TERM, Signal.BONDS, Signal.IN_GROUP,
-            Signal.COMMITTEE_SIZE, Signal.LEARNER, Signal.ELECTOR, Signal.CHANGES_LEAD);
+            Signal.LEADS,
+            Signal.HEARS_LEADER,
+            Signal.ELECTIONS,
+            Signal.LEADER_CHANGES,
+            Signal.TERM,
+            Signal.BONDS,
+            Signal.IN_GROUP,
+            Signal.COMMITTEE_SIZE,
+            Signal.LEARNER,
+            Signal.ELECTOR,
+            Signal.CHANGES_LEAD);
 
     private final MemberConfig config;
     private final @Nullable MemberReading latest;

@@ -31,7 +31,9 @@ public record TableChange(VerdictUpdate update, VerdictTable before, VerdictTabl
 
     /** The verdicts of the update whose state, severity or reason is new, without those that only have new evidence. */
     public List<Verdict> transitions() {
-        return update.isHeartbeat() ? update.verdicts().stream().filter(this::isTransition).toList() : update.verdicts();
+        return update.isHeartbeat()
+                ? update.verdicts().stream().filter(this::isTransition).toList()
+                : update.verdicts();
     }
 
     private boolean isTransition(Verdict verdict) {

@@ -31,7 +31,8 @@ public record VerdictEntry(
         implements OnTopic {
 
     static VerdictEntry after(@Nullable VerdictEntry before, Verdict next, @Nullable Instant expiresAt) {
-        VerdictEntry known = before == null ? new VerdictEntry(next, null, next.at(), null, false, false, null) : before;
+        VerdictEntry known =
+                before == null ? new VerdictEntry(next, null, next.at(), null, false, false, null) : before;
         // member-down is also ok while too few scrapes have failed.
         boolean fine = Condition.MEMBER_DOWN.isOf(next)
                 ? next.state() == VerdictState.OK && next.text("failure") == null

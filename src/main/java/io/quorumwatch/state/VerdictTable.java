@@ -1,10 +1,10 @@
 package io.quorumwatch.state;
 
-import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.TopicTable;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,9 @@ public final class VerdictTable {
         Map<Concern, Instant> heard = new EnumMap<>(Concern.class);
         heard.putAll(heardAt);
         heard.put(update.concern(), update.at());
-        if (update.verdicts().isEmpty() && update.kind() != Kind.COMPLETE && !update.at().isAfter(nextExpiry)) {
+        if (update.verdicts().isEmpty()
+                && update.kind() != Kind.COMPLETE
+                && !update.at().isAfter(nextExpiry)) {
             return new VerdictTable(entries, heard, nextExpiry);
         }
         Instant expiry = update.at().plus(UNCONFIRMED);
@@ -61,7 +63,8 @@ public final class VerdictTable {
         }
         for (Verdict verdict : update.verdicts()) {
             Instant foreignExpiry = verdict.subject() == null ? Instant.MAX : expiry;
-            next.put(VerdictEntry.after(next.get(verdict), verdict, update.kind() == Kind.FOREIGN ? foreignExpiry : null));
+            next.put(VerdictEntry.after(
+                    next.get(verdict), verdict, update.kind() == Kind.FOREIGN ? foreignExpiry : null));
         }
         next.removeIf(entry -> entry.expiresAt() != null
                 && update.at().isAfter(entry.expiresAt())
@@ -82,7 +85,9 @@ public final class VerdictTable {
     }
 
     public List<VerdictEntry> entries(Concern concern) {
-        return entries.all().stream().filter(entry -> entry.verdict().concern() == concern).toList();
+        return entries.all().stream()
+                .filter(entry -> entry.verdict().concern() == concern)
+                .toList();
     }
 
     public List<VerdictEntry> entries(String condition) {

@@ -36,7 +36,12 @@ public record VerdictUpdate(String watched, Concern concern, Kind kind, Instant 
                 .collect(Collectors.groupingBy(Verdict::watched, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(own -> new VerdictUpdate(own.get(0).watched(), own.get(0).concern(), kind, own.get(0).at(), own))
+                .map(own -> new VerdictUpdate(
+                        own.get(0).watched(),
+                        own.get(0).concern(),
+                        kind,
+                        own.get(0).at(),
+                        own))
                 .toList();
     }
 

@@ -17,10 +17,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +44,11 @@ public final class UniverseWatcher extends VerticleBase {
     public Future<?> start() {
         EventBus bus = vertx.eventBus();
         updates = LocalChannel.UPDATES.publisher(bus);
-        heartbeat = new PollLoop(Timers.of(vertx), clock, ConcernJudge.HEARTBEAT, () -> report(Kind.COMPLETE, panel.heartbeat(clock.wall())));
+        heartbeat = new PollLoop(
+                Timers.of(vertx),
+                clock,
+                ConcernJudge.HEARTBEAT,
+                () -> report(Kind.COMPLETE, panel.heartbeat(clock.wall())));
         heartbeat.start(PollLoop.phaseOf(getClass().getSimpleName(), ConcernJudge.HEARTBEAT));
         MessageConsumer<AgentDoubt> doubts = bus.localConsumer(Addresses.DOUBT, message -> {
             panel.doubt(message.body());
@@ -55,7 +56,9 @@ public final class UniverseWatcher extends VerticleBase {
         });
         return Future.join(
                 doubts.completion(),
-                LocalChannel.TABLES.subscribe(bus, change -> report(Kind.CHANGES, panel.accept(change))).completion());
+                LocalChannel.TABLES
+                        .subscribe(bus, change -> report(Kind.CHANGES, panel.accept(change)))
+                        .completion());
     }
 
     @Override

@@ -54,12 +54,16 @@ public final class Watchers {
     }
 
     public List<Deployable> verticles() {
-        return Stream.<Deployable>concat(concerns.stream(), Stream.of(universes, self, tracker)).toList();
+        return Stream.<Deployable>concat(concerns.stream(), Stream.of(universes, self, tracker))
+                .toList();
     }
 
     /** Makes the next {@link #watch} continue from an earlier agent's verdicts; see {@link ConcernWatcher#resume}. */
     public Future<Void> resume(Map<String, List<Verdict>> standing, Instant until) {
-        return Future.join(concerns.stream().map(watcher -> watcher.resume(standing, until)).toList()).mapEmpty();
+        return Future.join(concerns.stream()
+                        .map(watcher -> watcher.resume(standing, until))
+                        .toList())
+                .mapEmpty();
     }
 
     /** Evaluates exactly these clusters from now on. */

@@ -36,7 +36,8 @@ public final class ClusterLedger {
     }
 
     public void hear(Verdict verdict) {
-        assertThat(clusters.accept(VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict.renamed(name)), start)).isNotNull();
+        assertThat(clusters.accept(VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict.renamed(name)), start))
+                .isNotNull();
     }
 
     public ClusterSnapshot snapshot(Instant now) {

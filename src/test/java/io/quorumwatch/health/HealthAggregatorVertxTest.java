@@ -165,8 +165,10 @@ class HealthAggregatorVertxTest {
     @Test
     void keepsTheStateOfClustersThatStayAndDropsTheOthers() throws Exception {
         await(aggregator.watch(List.of(Committee.of(3), plan("lab"))));
-        LocalChannel.states("acme").publisher(vertx.eventBus())
-                .accept(ClusterState.initial(Committee.of(3)).with(Committee.look(3, 1, START).reading()));
+        LocalChannel.states("acme")
+                .publisher(vertx.eventBus())
+                .accept(ClusterState.initial(Committee.of(3))
+                        .with(Committee.look(3, 1, START).reading()));
 
         await(aggregator.watch(List.of(Committee.of(1))));
 
@@ -178,7 +180,9 @@ class HealthAggregatorVertxTest {
     @Test
     void subscribersGetEachChangeAndHeartbeatOnceAndInOrder() throws Exception {
         BlockingQueue<Message<Verdict>> received = new LinkedBlockingQueue<>();
-        await(vertx.eventBus().<Verdict>localConsumer(Addresses.verdict("acme"), received::add).completion());
+        await(vertx.eventBus()
+                .<Verdict>localConsumer(Addresses.verdict("acme"), received::add)
+                .completion());
         Verdict firing = Saying.firing(Severity.PAGE).after(VerdictState.OK).verdict(START, START);
         Verdict foreign = Saying.ok().about("leader-churn").verdict(START, START);
 

@@ -33,7 +33,8 @@ public final class HealthLedger {
 
     public boolean hear(Verdict verdict) {
         TableChange change = TableChange.applying(
-                VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict), tables.getOrDefault(verdict.watched(), VerdictTable.EMPTY));
+                VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict),
+                tables.getOrDefault(verdict.watched(), VerdictTable.EMPTY));
         tables.replace(verdict.watched(), change.after());
         return changes(() -> health.accept(change));
     }

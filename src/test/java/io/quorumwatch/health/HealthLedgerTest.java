@@ -291,12 +291,18 @@ class HealthLedgerTest {
 
     @Test
     void letsNothingAgeBeforeTheMembersHaveBeenLookedAtAfterAPause() {
-        HealthScene scene = watching(Concern.LEADER, Concern.BOND).says(ok()).says(ok().by(Concern.BOND).about("partition"));
+        HealthScene scene = watching(Concern.LEADER, Concern.BOND)
+                .says(ok())
+                .says(ok().by(Concern.BOND).about("partition"));
         scene.at(10).says(unknown("majority-unseen"));
-        scene.at(53).saysSince(second(10), unknown("majority-unseen")).says(ok().by(Concern.BOND).about("partition"));
+        scene.at(53)
+                .saysSince(second(10), unknown("majority-unseen"))
+                .says(ok().by(Concern.BOND).about("partition"));
         scene.shows(LEADER, AFFECTED, "majority-unseen");
         scene.at(73).sleepsSince(53, 3).shows(LEADER, AFFECTED, "majority-unseen");
-        scene.at(75.9).says(unknown("paused").by(Concern.BOND).about("partition")).shows(LEADER, AFFECTED, "majority-unseen");
+        scene.at(75.9)
+                .says(unknown("paused").by(Concern.BOND).about("partition"))
+                .shows(LEADER, AFFECTED, "majority-unseen");
         scene.isReady("acme/bond");
         scene.at(76).saysSince(second(10), unknown("majority-unseen")).shows(LEADER, NOT_READY, "stale");
     }

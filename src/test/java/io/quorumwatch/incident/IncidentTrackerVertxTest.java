@@ -146,7 +146,8 @@ class IncidentTrackerVertxTest {
 
     @Test
     void publishesAndShowsWhatOpensChangesAndIsResolved() throws Exception {
-        LocalChannel.states("acme").publisher(vertx.eventBus())
+        LocalChannel.states("acme")
+                .publisher(vertx.eventBus())
                 .accept(ClusterState.initial(ACME)
                         .with(MemberReading.failed(
                                 "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false)));
@@ -186,7 +187,8 @@ class IncidentTrackerVertxTest {
     void evidenceThatChangesTheRankingIsNoticedWithoutAVerdict() throws Exception {
         say(down());
         assertThat(next().firstCause().cause()).isEqualTo("unknown");
-        LocalChannel.states("acme").publisher(vertx.eventBus())
+        LocalChannel.states("acme")
+                .publisher(vertx.eventBus())
                 .accept(ClusterState.initial(ACME)
                         .with(MemberReading.failed(
                                 "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false)));

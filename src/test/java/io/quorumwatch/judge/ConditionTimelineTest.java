@@ -40,7 +40,9 @@ class ConditionTimelineTest {
         ConditionTimeline timeline = warned();
         Instant calm = BEGIN.plusSeconds(20);
         for (int second = 0; second < 7; second++) {
-            assertThat(timeline.seenFalse(calm.plusSeconds(second))).as("only the start of the recovery is reported").isEqualTo(second == 0);
+            assertThat(timeline.seenFalse(calm.plusSeconds(second)))
+                    .as("only the start of the recovery is reported")
+                    .isEqualTo(second == 0);
         }
 
         seenTrue(timeline, 27, 50);

@@ -25,7 +25,8 @@ public final class EvaluationOracle {
     public EvaluationOracle(WatchPlan plan) {
         full = new JudgePanel(plan);
         evaluators = Watchers.rulesFor(plan).stream()
-                .map(rules -> new ConcernEvaluator(new ConcernJudge(plan, rules), 0, update -> table = table.with(update)))
+                .map(rules ->
+                        new ConcernEvaluator(new ConcernJudge(plan, rules), 0, update -> table = table.with(update)))
                 .toList();
     }
 
@@ -33,7 +34,9 @@ public final class EvaluationOracle {
     public void check(ClusterState state) {
         MemberReading reading = state.reading();
         Instant at = Instants.later(now, reading.answeredAt());
-        for (Instant due = now.equals(Instant.MIN) ? at : full.nextChange(now); due.isBefore(at); due = full.nextChange(now)) {
+        for (Instant due = now.equals(Instant.MIN) ? at : full.nextChange(now);
+                due.isBefore(at);
+                due = full.nextChange(now)) {
             now = due;
             full.judge(now).forEach(verdict -> expected.put(verdict.topic(), verdict));
             evaluators.forEach(evaluator -> evaluator.evaluate(now));
@@ -45,8 +48,13 @@ public final class EvaluationOracle {
         expected.forEach((topic, verdict) -> {
             Verdict actual = table.verdict(topic.condition(), topic.subject());
             // A rate over a sliding window also moves between the scrapes of its own member.
-            boolean comparable = topic.subject() == null || topic.subject().equals(reading.member()) || state.member(topic.subject()) == null;
-            if (comparable && (actual == null || actual.state() != verdict.state() || actual.severity() != verdict.severity())) {
+            boolean comparable = topic.subject() == null
+                    || topic.subject().equals(reading.member())
+                    || state.member(topic.subject()) == null;
+            if (comparable
+                    && (actual == null
+                            || actual.state() != verdict.state()
+                            || actual.severity() != verdict.severity())) {
                 throw new AssertionError("at " + now + ", expected " + verdict + " but was " + actual);
             }
         });

@@ -10,9 +10,7 @@ import io.quorumwatch.time.Instants;
 import io.quorumwatch.watcher.Watchers;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Evaluates every rule of one cluster in full at every step. Rule tests use it, and it is the oracle for incremental evaluation. */
 public final class JudgePanel {

@@ -82,7 +82,8 @@ class EventLogVertxTest {
     private void fail(String cluster) {
         ClusterState state =
                 ClusterState.initial(Committee.named(cluster, List.of(Committee.member("a", "committee"))));
-        LocalChannel.states(cluster).publisher(vertx.eventBus())
+        LocalChannel.states(cluster)
+                .publisher(vertx.eventBus())
                 .accept(state.with(MemberReading.failed(
                         cluster, "a", "committee", Instant.EPOCH, Instant.EPOCH, ScrapeFailure.REFUSED, false)));
     }

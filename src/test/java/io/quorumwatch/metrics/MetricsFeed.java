@@ -25,7 +25,6 @@ import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -163,7 +162,8 @@ final class MetricsFeed {
             VerdictState previous,
             VerdictState state,
             Map<String, Object> evidence) {
-        VerdictUpdate update = VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict("acme", condition, subject, previous, state, now, evidence));
+        VerdictUpdate update = VerdictUpdate.of(
+                VerdictUpdate.Kind.CHANGES, verdict("acme", condition, subject, previous, state, now, evidence));
         var unusedSnapshot = watched("acme");
         var unusedChange = snapshots.accept(update, now);
         ledger.count(update);

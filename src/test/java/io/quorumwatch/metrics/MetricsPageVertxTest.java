@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -173,7 +172,10 @@ class MetricsPageVertxTest {
     @Test
     void keepsTwoAgentsWithOneRegistryApart() throws TimeoutException {
         MetricsBinder second = new MetricsBinder(
-                new MetricsLedger("0.1.0", "watcher-2", MetricsFeed.START, snapshots), List.of(), registry, new SystemClock());
+                new MetricsLedger("0.1.0", "watcher-2", MetricsFeed.START, snapshots),
+                List.of(),
+                registry,
+                new SystemClock());
         assertThat(within(vertx.deployVerticle(second))).isNotNull();
 
         assertThat(registry.scrape()).contains("watcher-1").doesNotContain("watcher-2");
@@ -230,15 +232,17 @@ class MetricsPageVertxTest {
         assertThat(within(binder.watch(List.of(MetricsFeed.cluster("other", "z")))))
                 .isNull();
         publish(reading(Map.of(Signal.LEADS, 1.0)));
-        Aggregators.publishChange(vertx, new HashMap<>(),
-                        MetricsFeed.verdict(
-                                "other",
-                                "leader-multiple",
-                                null,
-                                VerdictState.OK,
-                                VerdictState.FIRING,
-                                MetricsFeed.START,
-                                Map.of()));
+        Aggregators.publishChange(
+                vertx,
+                new HashMap<>(),
+                MetricsFeed.verdict(
+                        "other",
+                        "leader-multiple",
+                        null,
+                        VerdictState.OK,
+                        VerdictState.FIRING,
+                        MetricsFeed.START,
+                        Map.of()));
         assertThat(text(get("*/*", "identity")))
                 .doesNotContain("acme")
                 .contains("condition=\"leader-multiple\",to=\"firing\",watched=\"other\"} 1.0\n");

@@ -89,7 +89,8 @@ class IncidentPromisesTest {
         });
         Map<String, EvaluationOracle> oracles = new HashMap<>();
         replay.showStates(state -> {
-            oracles.computeIfAbsent(state.plan().watched(), name -> new EvaluationOracle(state.plan())).check(state);
+            oracles.computeIfAbsent(state.plan().watched(), name -> new EvaluationOracle(state.plan()))
+                    .check(state);
             clusters.computeIfAbsent(state.plan().watched(), name -> new ClusterLedger(state.plan(), Instant.MIN))
                     .hear(state);
             checkRestarts();

@@ -1,6 +1,5 @@
 package io.quorumwatch.replay;
 
-import io.quorumwatch.watcher.Watchers;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
@@ -9,7 +8,6 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.AgentIdentity;
 import io.quorumwatch.health.ClusterSnapshots;
-import io.quorumwatch.health.ExpectedCluster;
 import io.quorumwatch.health.HealthAggregator;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.incident.IncidentBoard;
@@ -19,6 +17,7 @@ import io.quorumwatch.time.Instants;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.Timers;
 import io.quorumwatch.time.VirtualTime;
+import io.quorumwatch.watcher.Watchers;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -74,7 +73,8 @@ final class LiveEvaluation implements AutoCloseable {
 
     private void start() throws Exception {
         Watchers watchers = new Watchers(time);
-        HealthAggregator health = new HealthAggregator(new AgentIdentity("test", "", time.wall()), snapshot, new ClusterSnapshots(), time);
+        HealthAggregator health = new HealthAggregator(
+                new AgentIdentity("test", "", time.wall()), snapshot, new ClusterSnapshots(), time);
         IncidentTracker incidents = new IncidentTracker(new IncidentBoard(), snapshot::report, memory -> {}, time);
         List<Deployable> verticles = new ArrayList<>(List.of(health, incidents));
         verticles.addAll(watchers.verticles());

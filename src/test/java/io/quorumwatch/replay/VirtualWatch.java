@@ -131,7 +131,8 @@ class VirtualWatch {
     }
 
     private ReplayedAgent newAgent() {
-        return new ReplayedAgent(List.of(cluster.plan()), List.of(), new ReplayedAgent.Listeners(this::keep, null, null), now);
+        return new ReplayedAgent(
+                List.of(cluster.plan()), List.of(), new ReplayedAgent.Listeners(this::keep, null, null), now);
     }
 
     private void keep(BusMessage message) {

@@ -1,15 +1,17 @@
 package io.quorumwatch.state;
 
-import io.quorumwatch.state.VerdictUpdate.Kind;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.state.VerdictUpdate.Kind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class VerdictTableTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
@@ -24,7 +26,8 @@ class VerdictTableTest {
         assertThat(change.transitions()).isEmpty();
         assertThat(change.published())
                 .toIterable()
-                .containsExactly(firing("a", 0).repeatedAt(second(5)), firing("b", 0).repeatedAt(second(5)));
+                .containsExactly(
+                        firing("a", 0).repeatedAt(second(5)), firing("b", 0).repeatedAt(second(5)));
         assertThat(change.after().confirmedAt(both.entry("member-down", "a"))).isEqualTo(second(5));
     }
 
@@ -34,7 +37,9 @@ class VerdictTableTest {
 
         assertThat(change.published()).toIterable().extracting(Verdict::subject).containsExactly("a");
         assertThat(change.after().with(update(Kind.HEARTBEAT, 20)).verdicts()).hasSize(2);
-        assertThat(change.after().with(update(Kind.HEARTBEAT, 25)).verdicts()).extracting(Verdict::subject).containsExactly("a");
+        assertThat(change.after().with(update(Kind.HEARTBEAT, 25)).verdicts())
+                .extracting(Verdict::subject)
+                .containsExactly("a");
     }
 
     @Test
@@ -48,7 +53,8 @@ class VerdictTableTest {
     @Test
     void aForeignVerdictOutlastsACompleteHeartbeatAndIsNotRepeated() {
         TableChange change = TableChange.applying(
-                update(Kind.COMPLETE, 60, firing("a", 60)), VerdictTable.EMPTY.with(update(Kind.FOREIGN, 0, firing(null, 0))));
+                update(Kind.COMPLETE, 60, firing("a", 60)),
+                VerdictTable.EMPTY.with(update(Kind.FOREIGN, 0, firing(null, 0))));
 
         assertThat(change.after().verdicts()).hasSize(2);
         assertThat(change.published()).toIterable().extracting(Verdict::subject).containsExactly("a");
@@ -59,8 +65,18 @@ class VerdictTableTest {
     }
 
     private static Verdict firing(String subject, int second) {
-        return new Verdict("kv", Concern.MEMBER, "member-down", subject, VerdictState.FIRING, VerdictState.OK, Severity.WARNING,
-                second(second), START, "member-down", Map.of());
+        return new Verdict(
+                "kv",
+                Concern.MEMBER,
+                "member-down",
+                subject,
+                VerdictState.FIRING,
+                VerdictState.OK,
+                Severity.WARNING,
+                second(second),
+                START,
+                "member-down",
+                Map.of());
     }
 
     private static Instant second(int second) {

@@ -21,16 +21,18 @@ public final class Aggregators {
 
     private Aggregators() {}
 
-    public static void deploy(Vertx vertx, AgentClock clock, ClusterSnapshots clusters, List<WatchPlan> plans) throws TimeoutException {
-        HealthAggregator aggregator =
-                new HealthAggregator(new AgentIdentity("test", "", clock.wall()), new HealthSnapshot(clock.wall()), clusters, clock);
+    public static void deploy(Vertx vertx, AgentClock clock, ClusterSnapshots clusters, List<WatchPlan> plans)
+            throws TimeoutException {
+        HealthAggregator aggregator = new HealthAggregator(
+                new AgentIdentity("test", "", clock.wall()), new HealthSnapshot(clock.wall()), clusters, clock);
         Waiting.await(vertx.deployVerticle(aggregator).compose(deployed -> aggregator.watch(plans)));
     }
 
     /** Publishes a verdict as the aggregator would, and keeps its table in the map. */
     public static void publishChange(Vertx vertx, Map<String, VerdictTable> tables, Verdict verdict) {
         TableChange change = TableChange.applying(
-                VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict), tables.getOrDefault(verdict.watched(), VerdictTable.EMPTY));
+                VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict),
+                tables.getOrDefault(verdict.watched(), VerdictTable.EMPTY));
         tables.put(verdict.watched(), change.after());
         LocalChannel.TABLES.publisher(vertx.eventBus()).accept(change);
     }

@@ -61,7 +61,8 @@ class UniverseWatcherVertxTest {
                 }
             });
         }
-        Aggregators.deploy(vertx, new SystemClock(), new ClusterSnapshots(), List.of(plan("acme"), plan("beta"), plan("gamma")));
+        Aggregators.deploy(
+                vertx, new SystemClock(), new ClusterSnapshots(), List.of(plan("acme"), plan("beta"), plan("gamma")));
         assertThat(vertx.deployVerticle(watcher)
                         .toCompletionStage()
                         .toCompletableFuture()

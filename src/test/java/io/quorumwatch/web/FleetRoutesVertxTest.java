@@ -3,7 +3,6 @@ package io.quorumwatch.web;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.web.push.PushedLog;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.HealthStatus;
@@ -21,6 +20,7 @@ import io.quorumwatch.source.logs.PushRelay;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.web.push.PushedLog;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;

@@ -1,7 +1,6 @@
 package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.Concern;
-import io.quorumwatch.state.TableChange;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -13,6 +12,7 @@ import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.TableChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

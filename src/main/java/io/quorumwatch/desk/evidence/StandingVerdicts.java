@@ -1,22 +1,17 @@
 package io.quorumwatch.desk.evidence;
 
-import io.quorumwatch.state.TableChange;
-import io.quorumwatch.state.VerdictEntry;
-import io.quorumwatch.state.VerdictTable;
-import io.quorumwatch.state.VerdictUpdate;
-import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Topic;
-import io.quorumwatch.bus.TopicTable;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
-import java.time.Duration;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictEntry;
+import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.VerdictUpdate;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -143,7 +138,9 @@ public final class StandingVerdicts {
 
     /** The last word on the condition, of all its subjects. */
     public List<Verdict> of(Condition condition) {
-        return table.entries(condition.key()).stream().map(VerdictEntry::verdict).toList();
+        return table.entries(condition.key()).stream()
+                .map(VerdictEntry::verdict)
+                .toList();
     }
 
     /** Whether the condition is true, perhaps not for long enough to fire, for any subject. */

@@ -1,9 +1,5 @@
 package io.quorumwatch.profile.concern;
 
-import io.quorumwatch.profile.interop.MessageRules;
-import io.quorumwatch.profile.mosaik.attestation.AttestationRules;
-import io.quorumwatch.profile.mosaik.discovery.DiscoveryRules;
-import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.Rules;
 import io.quorumwatch.profile.interop.MessageRules;

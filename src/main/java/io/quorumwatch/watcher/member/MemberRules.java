@@ -147,18 +147,18 @@ public final class MemberRules implements Rules {
 
     @Override
     public void assessScrape(Instant now, ClusterView view, MemberView member, Findings findings) {
-            crashLoop.assess(now, member, findings);
-            if (!member.hasPage()) {
-                return; // Known from its log only: there is no page that could fail.
-            }
-            DownPart.assess(now, plan, member, findings);
-            ConnectionRules.assess(now, plan, member, findings);
-            if (member.inCommittee() || member.signals().has(Signal.IN_GROUP)) {
-                assessBooting(now, member, findings);
-            }
-            if (member.inCommittee()) {
-                assessHung(now, member, findings);
-            }
+        crashLoop.assess(now, member, findings);
+        if (!member.hasPage()) {
+            return; // Known from its log only: there is no page that could fail.
+        }
+        DownPart.assess(now, plan, member, findings);
+        ConnectionRules.assess(now, plan, member, findings);
+        if (member.inCommittee() || member.signals().has(Signal.IN_GROUP)) {
+            assessBooting(now, member, findings);
+        }
+        if (member.inCommittee()) {
+            assessHung(now, member, findings);
+        }
     }
 
     private void assessBooting(Instant now, MemberView member, Findings findings) {

@@ -141,16 +141,16 @@ final class LagPart implements RaftRules.Part {
     @Override
     public void assessScrape(Instant now, ClusterView view, MemberView member, Findings findings) {
         MemberView leader = view.singleLeader(now);
-            Lag lag = lags.get(member.name());
-            Supplier<Map<String, Object>> evidence = () -> evidence(member, leader, lag);
-            UnknownReason why = unknown(now, member, leader);
-            if (why != null) {
-                findings.reportUnknown(MEMBER_LAGGING, member.name(), why, evidence);
-            } else if (lag != null && isProven(lag)) {
-                findings.reportTrue(MEMBER_LAGGING, member.name(), lag.since, loudness(lag), evidence);
-            } else {
-                findings.reportFalse(MEMBER_LAGGING, member.name(), evidence);
-            }
+        Lag lag = lags.get(member.name());
+        Supplier<Map<String, Object>> evidence = () -> evidence(member, leader, lag);
+        UnknownReason why = unknown(now, member, leader);
+        if (why != null) {
+            findings.reportUnknown(MEMBER_LAGGING, member.name(), why, evidence);
+        } else if (lag != null && isProven(lag)) {
+            findings.reportTrue(MEMBER_LAGGING, member.name(), lag.since, loudness(lag), evidence);
+        } else {
+            findings.reportFalse(MEMBER_LAGGING, member.name(), evidence);
+        }
     }
 
     private static @Nullable UnknownReason unknown(Instant now, MemberView member, @Nullable MemberView leader) {

@@ -92,7 +92,11 @@ public final class RaftRules implements Rules {
     }
 
     @Override
-    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {if (scraped.inCommittee()) { parts.forEach(part -> part.assessScrape(now, view, scraped, findings)); }}
+    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+        if (scraped.inCommittee()) {
+            parts.forEach(part -> part.assessScrape(now, view, scraped, findings));
+        }
+    }
 
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
