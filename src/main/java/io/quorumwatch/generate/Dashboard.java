@@ -17,12 +17,9 @@ public final class Dashboard {
     static final Map<String, Object> DATASOURCE =
             new Fields().and("type", "prometheus").and("uid", "${datasource}");
 
-    private Dashboard() {}
+    private static final PanelLibrary PANELS = PanelLibrary.BUILT_IN;
 
-    /** The file, to be imported or provisioned as it is. */
-    public static String json() {
-        return json(Scope.builtIn());
-    }
+    private Dashboard() {}
 
     /** Returns the dashboard with a cluster selector and a row of suitable panels for each profile in the scope. */
     public static String json(Scope scope) {
@@ -49,40 +46,29 @@ public final class Dashboard {
                 "All clusters",
                 null,
                 false,
-                suited(OverviewPanels.ALL.stream(), scope.profiles()).toList());
+                suited(PANELS.overview().stream(), scope.profiles()).toList());
         for (Profile profile : scope.profiles()) {
             String variable = variable(profile, scope);
-            List<Panel> panels = suited(clusterPanels(), List.of(profile))
-                    .map(panel -> panel.selectedBy(variable))
-                    .toList();
+            List<Panel> panels =
+                    suited(PANELS.cluster().stream(), List.of(profile)).toList();
             layout.addRow(profile.name() + ": $" + variable, variable, collapsed, panels);
         }
         if (collapsed || scope.hasFleet()) {
-            layout.addRow("Fleet", null, collapsed, AgentPanels.FLEET);
+            layout.addRow("Fleet", null, collapsed, PANELS.fleet());
         }
-        layout.addRow("Agent", null, false, AgentPanels.AGENT);
+        layout.addRow("Agent", null, false, PANELS.agent());
         return layout.json();
     }
 
     /** Returns the titles of the panels that show a concern for any of the profiles. */
     static List<String> titles(Concern concern, List<Profile> profiles) {
-        return suited(allPanels().filter(panel -> panel.concern() == concern), profiles)
+        return suited(PANELS.all().filter(panel -> panel.concern() == concern), profiles)
                 .map(Panel::title)
                 .toList();
     }
 
-    static Stream<Panel> allPanels() {
-        return Stream.of(OverviewPanels.ALL, clusterPanels().toList(), AgentPanels.FLEET, AgentPanels.AGENT)
-                .flatMap(List::stream);
-    }
-
-    private static Stream<Panel> clusterPanels() {
-        return Stream.of(MemberPanels.STATUS, WorkloadPanels.ALL, MemberPanels.DETAILS)
-                .flatMap(List::stream);
-    }
-
     private static Stream<Panel> suited(Stream<Panel> panels, List<Profile> profiles) {
-        return panels.filter(panel -> profiles.stream().anyMatch(panel.suits()));
+        return panels.filter(panel -> profiles.stream().anyMatch(panel::suits));
     }
 
     /** Profile names can contain characters that variable names cannot, so the variables are numbered. */

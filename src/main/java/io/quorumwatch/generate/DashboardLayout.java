@@ -27,7 +27,7 @@ final class DashboardLayout {
             row.put("repeat", repeat);
         }
         int belowHeader = ++line;
-        List<Map<String, Object>> placed = place(panels);
+        List<Map<String, Object>> placed = place(panels, repeat);
         json.add(row.and("panels", collapsed ? placed : List.of()));
         if (collapsed) {
             line = belowHeader;
@@ -40,14 +40,15 @@ final class DashboardLayout {
         return json;
     }
 
-    private List<Map<String, Object>> place(List<Panel> panels) {
+    private List<Map<String, Object>> place(List<Panel> panels, @Nullable String variable) {
         List<Map<String, Object>> placed = new ArrayList<>();
         int column = 0;
         for (int i = 0; i < panels.size(); i++) {
             Panel panel = panels.get(i);
             boolean last = i + 1 == panels.size()
                     || column + panel.width() + panels.get(i + 1).width() > COLUMNS;
-            placed.add(panel.json(++lastId, position(column, last ? COLUMNS - column : panel.width(), HEIGHT)));
+            placed.add(
+                    panel.json(++lastId, position(column, last ? COLUMNS - column : panel.width(), HEIGHT), variable));
             column += panel.width();
             if (last) {
                 column = 0;

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.health.MemberState;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +19,7 @@ class DashboardTest {
     private final JsonNode dashboard;
 
     DashboardTest() throws IOException {
-        dashboard = new ObjectMapper().readTree(Dashboard.json());
+        dashboard = new ObjectMapper().readTree(Dashboard.json(Scope.builtIn()));
     }
 
     @ParameterizedTest
@@ -55,6 +58,24 @@ class DashboardTest {
                 .extracting(panel ->
                         panel.at("/fieldConfig/defaults/custom/spanNulls").asText())
                 .containsOnly("false");
+    }
+
+    @Test
+    void theRolesPanelMapsEveryMemberStateToItsName() {
+        JsonNode panel = dashboard.findParents("targets").stream()
+                .filter(each -> each.path("title").asText().equals("Roles"))
+                .findFirst()
+                .orElseThrow();
+        List<String> roles =
+                Arrays.stream(MemberState.values()).map(MemberState::word).toList();
+
+        assertThat(panel.at("/fieldConfig/defaults/mappings").findValuesAsText("text"))
+                .isEqualTo(roles.stream().map(role -> role.replace('_', ' ')).toList());
+        for (String role : roles) {
+            assertThat(panel.at("/targets/0/expr").asText())
+                    .contains(roles.indexOf(role) + " * quorumwatch_member_role{watched=~'$watched', role='" + role
+                            + "'}");
+        }
     }
 
     @Test

@@ -38,7 +38,9 @@ class ExpressionsTest {
     }
 
     private static Stream<String> shown() {
-        return Dashboard.allPanels().flatMap(panel -> panel.queries().keySet().stream());
+        return PanelLibrary.BUILT_IN
+                .all()
+                .flatMap(panel -> panel.queries().stream().map(Panel.Query::expr));
     }
 
     @ParameterizedTest
@@ -75,7 +77,7 @@ class ExpressionsTest {
 
     @Test
     void everyMetricIsShownSomewhere() {
-        String all = Dashboard.json();
+        String all = Dashboard.json(Scope.builtIn());
         assertThat(EXPORTED.keySet())
                 .allSatisfy(name -> assertThat(all).containsPattern("\\b" + name + "(_bucket)?\\b"));
     }

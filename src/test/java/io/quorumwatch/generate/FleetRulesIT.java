@@ -86,9 +86,10 @@ class FleetRulesIT {
     }
 
     private static Fields panel(String title, Map<String, Integer> samples) {
-        String query = Dashboard.allPanels()
+        String query = PanelLibrary.BUILT_IN
+                .all()
                 .filter(panel -> panel.title().equals(title))
-                .flatMap(panel -> panel.queries().keySet().stream())
+                .flatMap(panel -> panel.queries().stream().map(Panel.Query::expr))
                 .findFirst()
                 .orElseThrow();
         List<Fields> expected = samples.entrySet().stream()

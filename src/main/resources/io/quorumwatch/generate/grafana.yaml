@@ -1,0 +1,44 @@
+# The styles of panels.yaml, in Grafana's own format. `defaults` is a panel's fieldConfig.defaults.
+lines:
+  type: timeseries
+  defaults:
+    # Interpolation would draw an outage as a gradual change.
+    custom: &from-zero {spanNulls: false, lineInterpolation: stepAfter, axisSoftMin: 0}
+  options: &chart
+    legend: {displayMode: list, placement: bottom, showLegend: true}
+    tooltip: {mode: multi, sort: desc}
+
+counts:
+  type: timeseries
+  defaults: {unit: locale, decimals: 0, custom: *from-zero}
+  options: *chart
+
+# Indexes and block numbers, whose axis does not start at zero.
+positions:
+  type: timeseries
+  defaults:
+    unit: none
+    decimals: 0
+    custom: {spanNulls: false, lineInterpolation: stepAfter}
+  options: *chart
+
+# A bar for each series, coloured by the panel's `states`.
+states:
+  type: state-timeline
+  defaults:
+    custom: {fillOpacity: 80, lineWidth: 0, spanNulls: false}
+    color: {mode: fixed, fixedColor: transparent}
+  options:
+    mergeValues: true
+    showValue: never
+    legend: {showLegend: true}
+
+table:
+  type: table
+  defaults: {}
+  options: {showHeader: true}
+  transformations:
+    # Hides the columns that Prometheus adds.
+    - id: organize
+      options:
+        excludeByName: {Time: true, Value: true, __name__: true, job: true}
