@@ -53,10 +53,6 @@ final class Setting {
         return node;
     }
 
-    String path() {
-        return path;
-    }
-
     int line() {
         return line;
     }

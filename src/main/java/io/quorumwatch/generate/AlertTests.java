@@ -41,16 +41,11 @@ public final class AlertTests {
             List<String> fires) {}
 
     /**
-     * The file.
+     * Returns the tests for the given clusters or profiles.
      *
      * @param runbook as for {@link AlertRules#yaml}
-     * @param rules the file of the rules, as seen from this one
+     * @param rules the path of the rule file, relative to this one
      */
-    public static String yaml(@Nullable String runbook, String rules) {
-        return yaml(Scope.builtIn(), runbook, rules);
-    }
-
-    /** Returns the tests for the given clusters or profiles. */
     public static String yaml(Scope scope, @Nullable String runbook, String rules) {
         List<Map<String, Object>> tests = new ArrayList<>();
         List<ConditionAlert> alerts = ConditionAlert.all(scope);

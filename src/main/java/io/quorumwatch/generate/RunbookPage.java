@@ -37,11 +37,6 @@ public final class RunbookPage {
         this.configured = configured;
     }
 
-    /** Returns the runbook for all built-in profiles. */
-    public static String markdown() {
-        return markdown(Scope.builtIn());
-    }
-
     /** Returns the runbook for the given clusters or profiles. */
     public static String markdown(Scope scope) {
         return new RunbookPage(scope.isConfigured()).render(scope);

@@ -111,12 +111,6 @@ public final class SimulatedCommittee {
         return targets.leader();
     }
 
-    /** The id by which the member's peers name it in their pages. */
-    public String identity(String member) {
-        known(member);
-        return Identities.peer(member);
-    }
-
     /** The label of the committee's group on the pages. */
     public String committeeGroup() {
         return Identities.group(universe.options, GroupKind.COMMITTEE);

@@ -9,8 +9,7 @@
  *
  * <p>{@link io.quorumwatch.simulate.SimulatedCommittee} is the whole: create it with a seed, {@code advanceTo} an instant, ask for a
  * member's page, inject a {@link io.quorumwatch.simulate.Fault}, play a {@link io.quorumwatch.simulate.Scenario}. It has no clock and no
- * thread; the same seed and the same calls give the same pages, byte by byte. {@link io.quorumwatch.simulate.VirtualLooks} looks at it
- * as a watcher would. The sub-package {@code demo} serves it in real time.
+ * thread; the same seed and the same calls give the same pages, byte by byte. The sub-package {@code demo} serves it in real time.
  *
  * <p>Inside, from the bottom up: {@code Timeline} (what happens next), {@code Universe} (what all share), {@code Bonding} and
  * {@code Bonds} (who is linked to whom), {@code RaftNode} with {@code Election} and {@code ReplicatedLog} (who leads, what is committed),

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class RunbookPageTest {
 
-    private static final String PAGE = RunbookPage.markdown();
+    private static final String PAGE = RunbookPage.markdown(Scope.builtIn());
 
     /** As GitHub, GitLab and most others make them of headings. */
     private static Set<String> anchors() {

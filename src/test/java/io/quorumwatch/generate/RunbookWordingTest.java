@@ -46,7 +46,7 @@ class RunbookWordingTest {
 
     @Test
     void theBuiltInRunbookAndAlertsHaveNoPlaceholder() {
-        assertFinished(RunbookPage.markdown());
+        assertFinished(RunbookPage.markdown(Scope.builtIn()));
         assertFinished(alertTexts(Scope.builtIn()));
     }
 

@@ -39,7 +39,6 @@ final class Recollection {
     private final Deque<Incident> resolved = new ArrayDeque<>();
     private Untold untold = Untold.NOTHING;
     private Instant until = Instant.MIN;
-    private int ignored;
     private boolean versioned;
 
     /** Takes in one record. One that is not understood is left out: an agent of another version may have written it. */
@@ -55,13 +54,8 @@ final class Recollection {
             }
             livedAt(JournalRecord.at(json));
         } catch (IllegalArgumentException ofAnotherVersion) {
-            ignored++;
+            // Skipped, so that the remaining records are still restored.
         }
-    }
-
-    /** How many records were not understood. */
-    int ignored() {
-        return ignored;
     }
 
     void hear(Incident incident) {
