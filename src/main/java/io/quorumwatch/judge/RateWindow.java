@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The per-second increase of a counter over a sliding window, in constant memory at any scrape interval. */
-final class RateWindow {
+public final class RateWindow {
 
     private static final int CHECKPOINTS = 12;
 
@@ -17,12 +17,12 @@ final class RateWindow {
     private long latestMillis;
     private double total;
 
-    RateWindow(Duration length) {
+    public RateWindow(Duration length) {
         this.lengthMillis = length.toMillis();
     }
 
     /** Adds the change since the previous scrape. A decrease counts as zero, and NaN starts a new window. */
-    void add(Instant at, double change) {
+    public void add(Instant at, double change) {
         latestMillis = at.toEpochMilli();
         if (Double.isNaN(change)) {
             checkpoints.clear();
@@ -37,12 +37,12 @@ final class RateWindow {
         }
     }
 
-    boolean isFull() {
+    public boolean isFull() {
         return !checkpoints.isEmpty() && age(0) >= lengthMillis;
     }
 
     /** The rate; a lower bound until the window is full. */
-    double perSecond() {
+    public double perSecond() {
         return checkpoints.isEmpty() ? 0 : (total - checkpoints.get(0).total()) * 1000 / Math.max(lengthMillis, age(0));
     }
 

@@ -13,12 +13,10 @@ import io.quorumwatch.judge.MemberView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a member's processor time, over a minute, and its memory are within what the documents say for its role. An aggregator's
@@ -30,7 +28,7 @@ final class ResourcePart {
     private static final double MEGABYTE = 1e6;
 
     private final Map<String, Baseline> baselines;
-    private final Map<String, CounterWindow> processorTimes = new HashMap<>();
+    private final MemberRates cpu = new MemberRates(WINDOW, Signal.CPU_SECONDS);
 
     /**
      * @param cpuShare most of a core; {@code NaN} where the documents say nothing
@@ -59,18 +57,11 @@ final class ResourcePart {
     }
 
     void change(Set<String> members) {
-        processorTimes.keySet().retainAll(members);
+        cpu.retain(members);
     }
 
     void read(MemberReading reading) {
-        CounterWindow window = processorTimes.computeIfAbsent(reading.member(), name -> new CounterWindow(WINDOW));
-        double seconds = reading.signals().get(Signal.CPU_SECONDS);
-        if (reading.restarted() || (reading.seen() && Double.isNaN(seconds))) {
-            window.clear();
-        }
-        if (reading.seen() && !Double.isNaN(seconds)) {
-            window.add(reading.answeredAt(), seconds);
-        }
+        cpu.add(reading);
     }
 
     void assess(Instant now, MemberView member, Findings findings) {
@@ -78,9 +69,7 @@ final class ResourcePart {
         if (baseline == null) {
             return;
         }
-        CounterWindow window = processorTimes.get(member.name());
-        CounterWindow.@Nullable Movement movement = window == null ? null : window.movement();
-        double share = movement == null ? Double.NaN : movement.perSecond(0);
+        double share = cpu.perSecond(member.name(), Signal.CPU_SECONDS);
         double megabytes = member.signals().get(Signal.RESIDENT_BYTES) / MEGABYTE;
         List<String> outside = new ArrayList<>();
         if (share > baseline.cpuShare()) {

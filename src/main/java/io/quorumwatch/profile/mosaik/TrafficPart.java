@@ -4,7 +4,6 @@ import static io.quorumwatch.catalogue.Condition.TRAFFIC_OUTSIDE_BASELINE;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -14,7 +13,6 @@ import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -34,18 +32,18 @@ import org.jspecify.annotations.Nullable;
 final class TrafficPart {
 
     private static final Duration LEAST_WINDOW = Duration.ofSeconds(60);
-    private static final int IN = 0;
-    private static final int OUT = 1;
 
     private WatchPlan plan;
     private final Duration window;
-    private final Map<String, CounterWindow> traffic = new HashMap<>();
-    private final Map<String, CounterWindow> rounds = new HashMap<>();
+    private final MemberRates traffic;
+    private final MemberRates rounds;
 
     TrafficPart(WatchPlan plan) {
         this.plan = plan;
         Duration periods = plan.terms().roundPeriod().multipliedBy(4);
         window = periods.compareTo(LEAST_WINDOW) > 0 ? periods : LEAST_WINDOW;
+        traffic = new MemberRates(window, Signal.INGRESS_BYTES, Signal.EGRESS_BYTES);
+        rounds = new MemberRates(window, Signal.ROUNDS_FINALIZED);
     }
 
     /** What the documents say of one round, in bytes. */
@@ -58,27 +56,13 @@ final class TrafficPart {
 
     void change(WatchPlan changed, Set<String> members) {
         plan = changed;
-        traffic.keySet().retainAll(members);
-        rounds.keySet().retainAll(members);
+        traffic.retain(members);
+        rounds.retain(members);
     }
 
     void read(MemberReading reading) {
-        Signals signals = reading.signals();
-        count(traffic, reading, signals.get(Signal.INGRESS_BYTES), signals.get(Signal.EGRESS_BYTES));
-        count(rounds, reading, signals.get(Signal.ROUNDS_FINALIZED));
-    }
-
-    private void count(Map<String, CounterWindow> windows, MemberReading reading, double... counters) {
-        if (!reading.seen()) {
-            return;
-        }
-        CounterWindow counted = windows.computeIfAbsent(reading.member(), name -> new CounterWindow(window));
-        if (reading.restarted() || Double.isNaN(counters[0])) {
-            counted.clear();
-        }
-        if (!Double.isNaN(counters[0])) {
-            counted.add(reading.answeredAt(), counters);
-        }
+        traffic.add(reading);
+        rounds.add(reading);
     }
 
     void assess(Instant now, ClusterView view, MemberView member, Findings findings) {
@@ -87,11 +71,9 @@ final class TrafficPart {
         if (formula == null) {
             return;
         }
-        CounterWindow counted = traffic.get(member.name());
-        CounterWindow.@Nullable Movement moved = counted == null ? null : counted.movement();
         double pace = roundsPerSecond(now, view);
-        double in = moved == null ? Double.NaN : moved.perSecond(IN) / pace;
-        double out = moved == null ? Double.NaN : moved.perSecond(OUT) / pace;
+        double in = traffic.perSecond(member.name(), Signal.INGRESS_BYTES) / pace;
+        double out = traffic.perSecond(member.name(), Signal.EGRESS_BYTES) / pace;
         double heartbeats =
                 plan.limit(Limit.TRAFFIC_HEARTBEAT_BYTES) * (plan.terms().committeeSize() - 1) / pace;
         double factor = plan.limit(Limit.TRAFFIC_FACTOR);
@@ -109,7 +91,7 @@ final class TrafficPart {
             findings.reportUnknown(TRAFFIC_OUTSIDE_BASELINE, member.name(), member.whyUnseen(), evidence);
         } else if (in > mostIn || out > mostOut) {
             findings.reportTrue(TRAFFIC_OUTSIDE_BASELINE, member.name(), now, evidence);
-        } else if (!(pace > 0) || moved == null || Double.isNaN(mostIn + in)) {
+        } else if (!(pace > 0) || Double.isNaN(mostIn + in)) {
             boolean told = !Double.isNaN(formula.in() + formula.out())
                     && member.signals().has(Signal.INGRESS_BYTES)
                     && view.telling(Signal.ROUNDS_FINALIZED, now) > 0;
@@ -146,9 +128,7 @@ final class TrafficPart {
     private double roundsPerSecond(Instant now, ClusterView view) {
         double fastest = Double.NaN;
         for (MemberView member : view.members()) {
-            CounterWindow counted = member.seen(now) ? rounds.get(member.name()) : null;
-            CounterWindow.@Nullable Movement moved = counted == null ? null : counted.movement();
-            double pace = moved == null ? Double.NaN : moved.perSecond(0);
+            double pace = member.seen(now) ? rounds.perSecond(member.name(), Signal.ROUNDS_FINALIZED) : Double.NaN;
             fastest = Double.isNaN(fastest) || pace > fastest ? pace : fastest;
         }
         return fastest > 0 ? fastest : Double.NaN;
