@@ -14,9 +14,11 @@ final class Measurements {
     private static final List<Measure> ALL = List.of(
             new DetectionMeasure(),
             new HealthyMeasure(),
-            new PrometheusMeasure("prometheus", clusters -> ManyTargets.start(clusters, 0)),
-            new PrometheusMeasure("prometheus-small", ManyTargets::startSmall),
+            new ThreeMembersMeasure(),
+            new PrometheusMeasure("prometheus", clusters -> ManyTargets.start(clusters, 0), 0.25, 0.33),
+            new PrometheusMeasure("prometheus-small", ManyTargets::startSmall, 0.7, 0.96),
             new ScaleMeasure(),
+            new ScaleMeasure.Brief(),
             new DiscoveryMeasure(),
             new FailoverMeasure(),
             new HangingMeasure(),

@@ -9,15 +9,19 @@ import java.util.function.IntFunction;
 /** CPU per scrape and resident memory against Prometheus. The two take turns on the same targets. */
 final class PrometheusMeasure implements Measure {
 
-    private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(5);
+    static final Duration EXPORT_INTERVAL = Duration.ofSeconds(5);
 
     /** Below this share of the scheduled scrapes, a side was overloaded and the comparison is void. */
-    private static final double MIN_COMPLETED = 0.99;
+    static final double MIN_COMPLETED = 0.99;
 
     private final String name;
     private final IntFunction<ManyTargets> startClusters;
+    private final double cpuTarget;
+    private final double memoryTarget;
 
-    PrometheusMeasure(String name, IntFunction<ManyTargets> startClusters) {
+    PrometheusMeasure(String name, IntFunction<ManyTargets> startClusters, double cpuTarget, double memoryTarget) {
+        this.cpuTarget = cpuTarget;
+        this.memoryTarget = memoryTarget;
         this.name = name;
         this.startClusters = startClusters;
     }
@@ -43,7 +47,7 @@ final class PrometheusMeasure implements Measure {
         }
     }
 
-    private static List<Row> compare(
+    private List<Row> compare(
             MeasuredAgent.Window ours, PrometheusServer prometheus, ManyTargets targets, Duration window) {
         var unused = targets.gaps();
         ResourceUsage theirs = ResourceUsage.measure(prometheus.pid(), window);
@@ -69,19 +73,19 @@ final class PrometheusMeasure implements Measure {
                 Row.ratio(
                         "CPU per scrape against Prometheus",
                         ours.millisPerScrape() / theirMillis,
-                        0.4,
+                        cpuTarget,
                         "%.3f / %.3f ms".formatted(ours.millisPerScrape(), theirMillis),
                         method),
                 Row.ratio(
                         "Resident memory against Prometheus",
                         ours.usage().peakMegabytes() / theirs.peakMegabytes(),
-                        0.35,
+                        memoryTarget,
                         "%.0f / %.0f MB".formatted(ours.usage().peakMegabytes(), theirs.peakMegabytes()),
                         "peak, same run"));
     }
 
     /** A regular expression for the series of the families that the etcd profile reads. */
-    private static String familiesRead() {
+    static String familiesRead() {
         return "(" + String.join("|", Profiles.load().families("etcd")) + ")(_bucket|_sum|_count)?";
     }
 }

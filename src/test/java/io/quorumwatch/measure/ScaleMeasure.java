@@ -31,6 +31,26 @@ final class ScaleMeasure implements Measure {
                         "18 kB mock targets at 10 s, one file_sd file per cluster"));
     }
 
+    /** Only the 10,000 members, for two minutes: enough to try JVM options. */
+    static final class Brief implements Measure {
+
+        @Override
+        public String name() {
+            return "scale-brief";
+        }
+
+        @Override
+        public List<Row> rows(Effort effort) {
+            Run run = run(
+                    effort.pick(3_334, 334),
+                    effort.pick(Duration.ofSeconds(30), Duration.ofSeconds(10)),
+                    effort.pick(Duration.ofMinutes(2), Duration.ofSeconds(30)));
+            return List.of(
+                    run.row(),
+                    Row.forComparison("CPU per scrape", Figures.say(run.millisPerScrape(), 3) + " ms", "same run"));
+        }
+    }
+
     private record Run(int members, double millisPerScrape, Row row) {}
 
     private static Run run(int clusters, Duration warmUp, Duration window) {
