@@ -20,7 +20,8 @@ record Ageing(Instant affectedFrom, Instant notReadyFrom) {
     record Patience(Duration bearable, Duration unbearable) {
 
         static Patience of(Duration maximumAge) {
-            return new Patience(maximumAge, maximumAge.multipliedBy(3));
+            // Called for every heartbeat, and Duration.multipliedBy computes with BigDecimal.
+            return new Patience(maximumAge, maximumAge.plus(maximumAge).plus(maximumAge));
         }
 
         /** One for what needs its time: it is borne at least for so long before it is unbearable. */

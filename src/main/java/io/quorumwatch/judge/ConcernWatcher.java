@@ -104,7 +104,8 @@ public abstract class ConcernWatcher extends VerticleBase {
         Timers timers = Timers.of(vertx);
         deadlines.start(timers, clock, this::ring);
         heartbeat = new PollLoop(timers, clock, HEARTBEAT_STEP, tick -> beat());
-        heartbeat.start(PollLoop.phaseOf(getClass().getSimpleName(), HEARTBEAT_STEP));
+        // In step with the other watchers, so that they share one wake-up of the event loop.
+        heartbeat.start(Duration.ZERO, HEARTBEAT_STEP);
         doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, message -> doubt(message.body()));
         return change(initialPlans);
     }

@@ -32,7 +32,8 @@ public final class PauseWatch extends VerticleBase {
     @Override
     public Future<?> start() {
         loop = new PollLoop(Timers.of(vertx), clock, PERIOD, this::observe);
-        loop.start(Duration.ZERO);
+        // In step with the watchers, so that it needs no wake-up of its own.
+        loop.start(Duration.ZERO, PERIOD);
         return Future.succeededFuture();
     }
 
