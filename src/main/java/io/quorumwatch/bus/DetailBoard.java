@@ -18,7 +18,7 @@ public final class DetailBoard {
     /**
      * An immutable snapshot of one member.
      *
-     * @param messages open and recently closed messages, converted on request
+     * @param messages a thread-safe view of the open and recently closed messages, in no order, which may be newer than the snapshot
      */
     public record MemberDetails(
             Map<String, NodeComponent> components,

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.MessageStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -154,7 +155,7 @@ record ChainSummary(ChainFollower chain, long now) {
                 chain.messages.undecided(),
                 counts,
                 error == null ? null : truncate(error));
-        List<TrackedMessage.State> states = chain.messages.allStates();
+        Collection<TrackedMessage.State> states = chain.messages.publish();
         return new DetailBoard.MemberDetails(
                 Map.of(), progress, () -> states.stream().map(state -> state.report(chain.member, progress.chain())));
     }

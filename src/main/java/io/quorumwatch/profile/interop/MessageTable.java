@@ -3,13 +3,14 @@ package io.quorumwatch.profile.interop;
 import io.quorumwatch.bus.MessageStatus;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The open messages of one executing chain, and a bounded history of closed ones. */
 final class MessageTable {
@@ -25,8 +26,11 @@ final class MessageTable {
     private final Set<TrackedMessage> active = new LinkedHashSet<>();
 
     // Separate, so that ordinary traffic does not evict the failures.
-    private final Map<Execution, TrackedMessage.State> closedFailures = new RecentMap<>(HISTORY);
-    private final Map<Execution, TrackedMessage.State> closed = new RecentMap<>(HISTORY);
+    private final Map<Execution, TrackedMessage.State> closedFailures = new LinkedHashMap<>();
+    private final Map<Execution, TrackedMessage.State> closed = new LinkedHashMap<>();
+
+    /** What the API reads from its own threads: one state for each open or retained message. */
+    private final Map<Execution, TrackedMessage.State> published = new ConcurrentHashMap<>();
 
     private record CountKey(String sourceChain, MessageStatus status) {}
 
@@ -35,7 +39,7 @@ final class MessageTable {
     void restore(List<TrackedMessage.State> stored, List<TrackedMessage.State> failures, long now) {
         stored.forEach(state -> open.put(state.execution(), new TrackedMessage(state, now)));
         active.addAll(open.values());
-        failures.forEach(state -> closedFailures.put(state.execution(), state));
+        failures.forEach(state -> retain(closedFailures, state));
     }
 
     /** Does nothing if the message is already open. */
@@ -55,12 +59,23 @@ final class MessageTable {
 
     void deactivate(TrackedMessage message) {
         active.remove(message);
+        published.put(message.execution, message.state());
     }
 
     void close(TrackedMessage message) {
         open.remove(message.execution);
         active.remove(message);
-        (message.hasFailed() ? closedFailures : closed).put(message.execution, message.state());
+        retain(message.hasFailed() ? closedFailures : closed, message.state());
+    }
+
+    private void retain(Map<Execution, TrackedMessage.State> history, TrackedMessage.State state) {
+        history.put(state.execution(), state);
+        published.put(state.execution(), state);
+        if (history.size() > HISTORY) {
+            Execution oldest = history.keySet().iterator().next();
+            history.remove(oldest);
+            published.remove(oldest);
+        }
     }
 
     Collection<TrackedMessage> open() {
@@ -96,9 +111,12 @@ final class MessageTable {
         return List.copyOf(closedFailures.values());
     }
 
-    List<TrackedMessage.State> allStates() {
-        return Stream.of(openStates(), closedFailures.values(), closed.values())
-                .flatMap(Collection::stream)
-                .toList();
+    /**
+     * Returns a thread-safe, unordered view of the open and retained messages. Only active messages change, so the cost does not depend on
+     * how many wait for finality.
+     */
+    Collection<TrackedMessage.State> publish() {
+        active.forEach(message -> published.put(message.execution, message.state()));
+        return Collections.unmodifiableCollection(published.values());
     }
 }
