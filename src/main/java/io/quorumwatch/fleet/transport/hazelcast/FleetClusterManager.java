@@ -21,6 +21,7 @@ final class FleetClusterManager extends HazelcastClusterManager {
 
     private static final String INBOX = "quorumwatch.fleet.inbox.";
     private static final String NODE_ID = "__vertx.nodeId";
+    private static final String SUBSCRIPTIONS = "__vertx.subs";
     private static final String AGENT_BUS = "quorumwatch.event-bus";
 
     FleetClusterManager(Config config) {
@@ -53,6 +54,13 @@ final class FleetClusterManager extends HazelcastClusterManager {
             }
         }
         return agents;
+    }
+
+    /** Returns the addresses that have a subscriber anywhere in the fleet. Blocks. */
+    Set<String> subscribedAddresses() {
+        return Set.copyOf(getHazelcastInstance()
+                .<String, Object>getMultiMap(SUBSCRIPTIONS)
+                .keySet());
     }
 
     boolean isRunning() {

@@ -138,7 +138,9 @@ public final class HazelcastTransport extends AbstractTransport {
                 .deployVerticle(next)
                 .compose(id -> {
                     messenger = next;
-                    return joined.vertx().deployVerticle(new SubscriberRelay(self(), context, clock));
+                    return joined.vertx()
+                            .deployVerticle(
+                                    new SubscriberRelay(self(), context, clock, joined.manager()::subscribedAddresses));
                 })
                 .map(joined)
                 .recover(failure -> joined.close().compose(done -> Future.failedFuture(failure)));

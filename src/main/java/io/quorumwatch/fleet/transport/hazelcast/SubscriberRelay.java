@@ -20,6 +20,8 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,11 +32,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Republishes the agent's health, incidents, serving states and verdicts on the fleet's bus and answers health requests there. It runs on the clustered
  * Vert.x instance. Agents do not subscribe to these addresses, so nothing crosses the network without a subscriber.
+ *
+ * <p>Vert.x does not remember that an address has no subscriber: each such publication costs an asynchronous lookup in a distributed map.
+ * Messages that repeat are therefore sent only to addresses known to have one. Incidents and changed verdicts are always sent.
  */
 final class SubscriberRelay extends VerticleBase {
 
     private static final Logger logger = LoggerFactory.getLogger(SubscriberRelay.class);
     private static final int MAX_QUEUED = 20_000;
+
+    /** Repetitions stop at this backlog, so that a slow subscriber cannot make them displace incidents and changes. */
+    private static final int MAX_QUEUED_FOR_REPETITION = 5_000;
+
+    private static final Duration SUBSCRIPTIONS_INTERVAL = Duration.ofSeconds(1);
 
     /** Reports can be large and change in bursts, so only the latest of each interval is sent. */
     private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
@@ -46,9 +56,12 @@ final class SubscriberRelay extends VerticleBase {
     private final AtomicReference<@Nullable HealthReport> unsentHealth = new AtomicReference<>();
     private final Semaphore queue = new Semaphore(MAX_QUEUED);
     private final AtomicLong dropped = new AtomicLong();
+    private final Callable<Set<String>> subscriptions;
+    private volatile Set<String> subscribed = Set.of();
 
-    /** Creates a relay from the Vert.x instance that owns the given context. */
-    SubscriberRelay(String self, Context agent, AgentClock clock) {
+    /** Creates a relay from the Vert.x instance that owns the given context. {@code subscriptions} may block. */
+    SubscriberRelay(String self, Context agent, AgentClock clock, Callable<Set<String>> subscriptions) {
+        this.subscriptions = subscriptions;
         this.self = self;
         this.agent = agent;
         this.clock = clock;
@@ -66,6 +79,8 @@ final class SubscriberRelay extends VerticleBase {
                 .onSuccess(registered -> {
                     agent.owner().eventBus().addOutboundInterceptor(interceptor);
                     new PollLoop(Timers.of(vertx), clock, HEALTH_INTERVAL, tick -> flush()).start(Duration.ZERO);
+                    new PollLoop(Timers.of(vertx), clock, SUBSCRIPTIONS_INTERVAL, tick -> findSubscribers())
+                            .start(Duration.ZERO);
                 });
     }
 
@@ -90,14 +105,35 @@ final class SubscriberRelay extends VerticleBase {
             unsentHealth.set(report);
         } else if (body instanceof Incident incident && address.equals(Addresses.INCIDENT)) {
             enqueue(address, List.of(incident).iterator());
-        } else if (body instanceof JsonObject members && address.startsWith(Addresses.members(""))) {
+        } else if (body instanceof JsonObject members
+                && address.startsWith(Addresses.members(""))
+                && repeatsTo(address)) {
             enqueue(address, List.of(members).iterator());
         } else if (body instanceof TableChange change) {
-            enqueue(Addresses.verdict(change.update().watched()), change.published());
+            String verdicts = Addresses.verdict(change.update().watched());
+            enqueue(
+                    verdicts,
+                    repeatsTo(verdicts)
+                            ? change.published()
+                            : change.transitions().iterator());
         }
     }
 
+    private boolean repeatsTo(String address) {
+        return subscribed.contains(address) && MAX_QUEUED - queue.availablePermits() < MAX_QUEUED_FOR_REPETITION;
+    }
+
+    /** Keeps the previous addresses if the lookup fails, as it can while the membership changes. */
+    private Future<?> findSubscribers() {
+        return vertx.executeBlocking(subscriptions, false)
+                .onSuccess(addresses -> subscribed = addresses)
+                .otherwiseEmpty();
+    }
+
     private void enqueue(String address, Iterator<?> bodies) {
+        if (!bodies.hasNext()) {
+            return;
+        }
         if (queue.tryAcquire()) {
             context.runOnContext(now -> writeAll(address, bodies).onComplete(written -> queue.release()));
         } else {
@@ -105,13 +141,13 @@ final class SubscriberRelay extends VerticleBase {
         }
     }
 
-    /** Usually there is no subscriber. The bus reports that at once, and the remaining verdicts are then not even built. */
+    /** Writes to one address leave in order, so the last one completes last. */
     private Future<Void> writeAll(String address, Iterator<?> bodies) {
         Future<Void> last = Future.succeededFuture();
-        while (bodies.hasNext() && !last.failed()) {
-            last = vertx.eventBus().publisher(address, options()).write(bodies.next());
+        while (bodies.hasNext()) {
+            last = write(address, bodies.next());
         }
-        return last.otherwiseEmpty();
+        return last;
     }
 
     private Future<Void> flush() {

@@ -4,12 +4,16 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Origin;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.FleetConfig;
 import io.quorumwatch.config.FleetConfig.Endpoint;
 import io.quorumwatch.config.FleetConfig.Tls;
 import io.quorumwatch.config.ListenAddress;
 import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.FreePorts;
@@ -20,11 +24,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -85,6 +91,8 @@ class HazelcastTransportIT {
             assertThatThrownBy(() -> await(a.request("b", "double", Buffer.buffer(new byte[bytes]), Waiting.LIMIT)))
                     .hasMessageContaining("exceeds the limit");
         }
+
+        aSubscriberGetsHeartbeatsInOrderAndServingStates();
 
         HazelcastTransport duplicate = start("a", 2, tls("agent", "agent"));
         awaitProblem(duplicate, "several agents are named a");
@@ -153,6 +161,44 @@ class HazelcastTransportIT {
             assertThat(newer.membership().joining()).isFalse();
         } finally {
             System.clearProperty(VERSION_OVERRIDE);
+        }
+    }
+
+    private void aSubscriberGetsHeartbeatsInOrderAndServingStates() throws Exception {
+        FleetNode node = await(FleetNode.join(
+                config("subscriber", 2, tls("agent", "agent")), FleetNode.Role.SUBSCRIBER, this::resolve));
+        try {
+            EventBus bus = node.vertx().eventBus();
+            BusCodec.registerAll(bus);
+            List<Object> received = new CopyOnWriteArrayList<>();
+            for (String address : List.of(Addresses.verdict("acme"), Addresses.members("acme"))) {
+                await(bus.consumer(address, message -> {
+                            if ("a".equals(Origin.of(message))) {
+                                received.add(message.body());
+                            }
+                        })
+                        .completion());
+            }
+            JsonObject members = JsonObject.of("kind", "members");
+            Eventually.passes("repetitions", Waiting.LIMIT, () -> {
+                vertx.eventBus().publish(Addresses.members("acme"), members);
+                SubscriberRelayVertxTest.publish(vertx, VerdictUpdate.Kind.HEARTBEAT, Instant.EPOCH);
+                assertThat(received).contains(members, SubscriberRelayVertxTest.OK);
+            });
+
+            List<Verdict> sent = new ArrayList<>();
+            for (int second = 1; second <= 200; second++) {
+                Instant at = Instant.ofEpochSecond(second);
+                SubscriberRelayVertxTest.publish(vertx, VerdictUpdate.Kind.HEARTBEAT, at);
+                sent.add(SubscriberRelayVertxTest.OK.repeatedAt(at));
+            }
+            SubscriberRelayVertxTest.publish(
+                    vertx, VerdictUpdate.Kind.CHANGES, Instant.EPOCH, SubscriberRelayVertxTest.CHANGED);
+            sent.add(SubscriberRelayVertxTest.CHANGED);
+            Eventually.passes(
+                    "all verdicts", Waiting.LIMIT, () -> assertThat(received).containsSequence(sent));
+        } finally {
+            await(node.close());
         }
     }
 
