@@ -48,6 +48,7 @@ record ClusterObserver(Subscribers subscribers, HealthSnapshot localHealth, Chec
                 ClusterSummary.of(cluster, subscribers.board().blindSpots(name)),
                 subscribers.localIncidents().incident(name),
                 subscribers.localIncidents().verdicts(name),
-                checkpoints.canExport(name));
+                checkpoints.canExport(name),
+                cluster.state().plan().catalogue());
     }
 }

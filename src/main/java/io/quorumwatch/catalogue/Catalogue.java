@@ -113,6 +113,11 @@ public final class Catalogue {
         return entries.containsKey(key) ? entry(key).availability() : Availability.AFFECTED;
     }
 
+    /** See {@link CatalogueEntry#secondOpinion()}; false for an unknown key. */
+    public boolean secondOpinion(String key) {
+        return entries.containsKey(key) && entry(key).secondOpinion();
+    }
+
     /** The declarative rule of a condition, or null. */
     public @Nullable ThresholdRule rule(String key) {
         return entries.containsKey(key) ? entry(key).rule() : null;

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param explains the keys of the conditions that this one can cause
  * @param needs the names of the signals that it requires
  * @param rule null if the condition is evaluated in Java
+ * @param secondOpinion whether failed scrapes alone can cause it, so that a fleet ignores it from an agent that is cut off
  */
 public record CatalogueEntry(
         ConditionSpec spec,
@@ -22,11 +23,36 @@ public record CatalogueEntry(
         @Nullable String blindSpot,
         List<String> explains,
         List<String> needs,
-        @Nullable ThresholdRule rule) {
+        @Nullable ThresholdRule rule,
+        boolean secondOpinion) {
 
     public CatalogueEntry {
         explains = List.copyOf(explains);
         needs = List.copyOf(needs);
+    }
+
+    /** Creates an entry that takes {@code secondOpinion} from the built-in condition, and has none otherwise. */
+    public CatalogueEntry(
+            ConditionSpec spec,
+            Availability availability,
+            String summary,
+            String description,
+            @Nullable String remedy,
+            @Nullable String blindSpot,
+            List<String> explains,
+            List<String> needs,
+            @Nullable ThresholdRule rule) {
+        this(
+                spec,
+                availability,
+                summary,
+                description,
+                remedy,
+                blindSpot,
+                explains,
+                needs,
+                rule,
+                spec instanceof Condition builtIn && builtIn.secondOpinion());
     }
 
     /** The defaults of a built-in condition. */

@@ -422,6 +422,32 @@ public enum Condition implements ConditionSpec {
         return summary;
     }
 
+    /** Whether failed scrapes alone can cause it, unless the profile declares otherwise. */
+    boolean secondOpinion() {
+        return switch (this) {
+            case MEMBER_DOWN,
+                    MEMBER_HUNG,
+                    MEMBER_NOT_SERVING,
+                    WATCHER_BLIND,
+                    CLUSTER_NOT_READY,
+                    CONNECTIONS_FAILING,
+                    QUORUM_LOST,
+                    QUORUM_MARGIN,
+                    LEADER_ABSENT,
+                    ELECTOR_ABSENT,
+                    NO_SERVING_MEMBER,
+                    BOND_MISSING,
+                    PARTITION,
+                    ROUND_STALL,
+                    CHAIN_STALLED,
+                    MESSAGES_UNREAD,
+                    MESSAGE_UNVERIFIED,
+                    UNIVERSE_INCIDENT,
+                    ESCALATION -> true;
+            default -> false;
+        };
+    }
+
     /** The effect on availability unless the profile declares another. */
     Availability availability() {
         return switch (this) {

@@ -3,6 +3,7 @@ package io.quorumwatch.fleet;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Catalogue;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param incident the latest local incident, open or resolved
  * @param verdicts the verdicts that must survive a restart
  * @param checkpointed whether the cluster's profile keeps a checkpoint
+ * @param catalogue the conditions of the cluster's profile
  */
 public record Observation(
         boolean evaluated,
@@ -31,7 +33,8 @@ public record Observation(
         JsonObject summary,
         @Nullable Incident incident,
         List<Verdict> verdicts,
-        boolean checkpointed) {
+        boolean checkpointed,
+        Catalogue catalogue) {
 
     @Nullable
     Incident open() {

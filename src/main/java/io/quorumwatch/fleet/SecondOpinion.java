@@ -4,7 +4,7 @@ import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,30 +26,6 @@ import org.jspecify.annotations.Nullable;
  * two clocks are compared.
  */
 final class SecondOpinion {
-
-    /** Conditions that failed scrapes alone can cause. */
-    private static final Set<String> FROM_FAILED_SCRAPES = Stream.of(
-                    Condition.MEMBER_DOWN,
-                    Condition.MEMBER_HUNG,
-                    Condition.MEMBER_NOT_SERVING,
-                    Condition.WATCHER_BLIND,
-                    Condition.CLUSTER_NOT_READY,
-                    Condition.CONNECTIONS_FAILING,
-                    Condition.QUORUM_LOST,
-                    Condition.QUORUM_MARGIN,
-                    Condition.LEADER_ABSENT,
-                    Condition.ELECTOR_ABSENT,
-                    Condition.NO_SERVING_MEMBER,
-                    Condition.BOND_MISSING,
-                    Condition.PARTITION,
-                    Condition.ROUND_STALL,
-                    Condition.CHAIN_STALLED,
-                    Condition.MESSAGES_UNREAD,
-                    Condition.MESSAGE_UNVERIFIED,
-                    Condition.UNIVERSE_INCIDENT,
-                    Condition.ESCALATION)
-            .map(Condition::key)
-            .collect(Collectors.toUnmodifiableSet());
 
     /** The allowance for messages, in addition to the time for scrapes. */
     private static final Duration EXCHANGE_TIME = Duration.ofSeconds(3);
@@ -88,8 +62,10 @@ final class SecondOpinion {
         Incident open = local.open();
         List<Verdict> verdicts = local.verdicts();
         if (open != null && (!confirmed.isEmpty() || hasRecovered())) {
-            reported = retain(open, condition -> !needsScrapes(condition.condition()));
-            verdicts = withoutUnreachability(verdicts);
+            reported = withoutUnreachability(open, local.catalogue());
+            verdicts = verdicts.stream()
+                    .filter(verdict -> !local.catalogue().secondOpinion(verdict.condition()))
+                    .toList();
             disputed = confirmed.isEmpty() ? disputed : confirmed;
             waitingSinceNanos = null;
         } else if (open == null || !awaitsPeers(local, open, peers, nanos)) {
@@ -144,7 +120,7 @@ final class SecondOpinion {
         if (!contested || IncidentRules.covers(reported, open)) {
             return false;
         }
-        Incident other = retain(open, condition -> !needsScrapes(condition.condition()));
+        Incident other = withoutUnreachability(open, local.catalogue());
         if (other != null && !IncidentRules.covers(reported, other)) {
             return false;
         }
@@ -165,20 +141,10 @@ final class SecondOpinion {
         return scrapes.getOrDefault(member, Instant.MIN).isAfter(time);
     }
 
-    private static boolean needsScrapes(String condition) {
-        return FROM_FAILED_SCRAPES.contains(condition);
-    }
-
-    static List<Verdict> withoutUnreachability(List<Verdict> verdicts) {
-        return verdicts.stream()
-                .filter(verdict -> !needsScrapes(verdict.condition()))
-                .toList();
-    }
-
     /** Returns null if no firing condition remains. */
-    private static @Nullable Incident retain(Incident incident, Predicate<IncidentCondition> keep) {
+    private static @Nullable Incident withoutUnreachability(Incident incident, Catalogue catalogue) {
         List<IncidentCondition> kept = incident.conditions().stream()
-                .filter(condition -> condition.firing() && keep.test(condition))
+                .filter(condition -> condition.firing() && !catalogue.secondOpinion(condition.condition()))
                 .map(SecondOpinion::withoutUniverseInhibition)
                 .toList();
         if (kept.isEmpty()) {

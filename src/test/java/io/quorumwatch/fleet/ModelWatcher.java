@@ -11,6 +11,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.vertx.core.json.JsonObject;
@@ -38,6 +39,8 @@ final class ModelWatcher {
     private final Map<String, Instant> lastTrue = new HashMap<>();
     private @Nullable Incident incident;
 
+    Catalogue catalogue = Catalogue.DEFAULT;
+
     ModelWatcher(ClusterMemory seed, Instant now) {
         cluster = seed.watched();
         readyAt = now.plusSeconds(2);
@@ -63,7 +66,8 @@ final class ModelWatcher {
                 JsonObject.of("name", cluster),
                 incident,
                 List.copyOf(verdicts.values()),
-                checkpointed);
+                checkpointed,
+                catalogue);
     }
 
     private void evaluate(Set<String> faults, Instant now) {

@@ -9,11 +9,20 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.catalogue.Availability;
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.CatalogueEntry;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Terminology;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecondOpinionTest {
 
@@ -122,5 +131,43 @@ class SecondOpinionTest {
         fleet.ranked(1).ownFaults.clear();
         fleet.run(20);
         assertThat(fleet.notifications()).containsOnlyOnce(IncidentState.OPENED).endsWith(IncidentState.RESOLVED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theProfileDecidesWhichConditionsOfACutOffAgentAreIgnored(boolean secondOpinion) {
+        SecondOpinion rules = new SecondOpinion("a", null);
+        ModelWatcher watcher = new ModelWatcher(first.journal().get(0), Instant.EPOCH);
+        CatalogueEntry disk = new CatalogueEntry(
+                Condition.FSYNC_SLOW,
+                Availability.AFFECTED,
+                "",
+                "",
+                null,
+                null,
+                List.of(),
+                List.of(),
+                null,
+                secondOpinion);
+        watcher.catalogue = new Catalogue(
+                List.of(Catalogue.DEFAULT.entry(OUTAGE), disk),
+                Map.of(),
+                new Catalogue.Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null));
+        List<Reachability> refuting = List.of(new Reachability(1, Set.of(), "b/0", Set.of("a/1"), false));
+        Set<String> reported = new HashSet<>();
+        for (int second = 0; second < 90; second++) {
+            Instant now = Instant.ofEpochSecond(second);
+            Incident incident = rules.evaluate(
+                            watcher.scrape(Set.of(OUTAGE, SLOW_DISK), false, now),
+                            refuting,
+                            now,
+                            Duration.ofSeconds(second).toNanos())
+                    .incident();
+            if (incident != null) {
+                incident.conditions().forEach(condition -> reported.add(condition.condition()));
+            }
+        }
+
+        assertThat(reported).isEqualTo(secondOpinion ? Set.of() : Set.of(SLOW_DISK));
     }
 }

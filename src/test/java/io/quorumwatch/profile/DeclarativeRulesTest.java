@@ -1,6 +1,7 @@
 package io.quorumwatch.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.VerdictState;
@@ -147,6 +148,24 @@ class DeclarativeRulesTest {
         assertThat(lab.status("r")).isEqualTo("ok");
         lab.logSource(EventKind.LOG_LOST);
         assertThat(lab.status("r")).isEqualTo("no-signal");
+    }
+
+    @Test
+    void aRuleCanAskForASecondOpinionAndBuiltInConditionsKeepTheirs() throws Exception {
+        var plain = lab("value: x, above: 0").plan().catalogue();
+        assertThat(plain.secondOpinion("r")).isFalse();
+        assertThat(plain.secondOpinion("member-down")).isTrue();
+
+        var declared = new RuleLab(PROFILE + """
+                  r: {value: x, above: 0, second-opinion: true}
+                  chain-stalled: {value: x, above: 0}
+                conditions: {member-down: {second-opinion: false}, r: {warning: 1s}}
+                """, "").plan().catalogue();
+        assertThat(declared.secondOpinion("r")).isTrue();
+        assertThat(declared.secondOpinion("chain-stalled")).isTrue();
+        assertThat(declared.secondOpinion("member-down")).isFalse();
+        assertThatThrownBy(() -> lab("value: x, above: 0, second-opinion: maybe"))
+                .hasMessageContaining("second-opinion");
     }
 
     @Test

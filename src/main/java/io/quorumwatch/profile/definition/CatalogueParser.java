@@ -110,6 +110,7 @@ final class CatalogueParser {
                 "severity",
                 "audience",
                 "availability",
+                "second-opinion",
                 "summary",
                 "description",
                 "remedy",
@@ -197,6 +198,7 @@ final class CatalogueParser {
                 "page",
                 "clear-after",
                 "availability",
+                "second-opinion",
                 "summary",
                 "description",
                 "remedy",
@@ -246,7 +248,8 @@ final class CatalogueParser {
                 node.has("blind-spot") ? template(node.get("blind-spot"), rule) : base.blindSpot(),
                 node.has("explains") ? explains : base.explains(),
                 rule != null || node.has("needs") ? needs : base.needs(),
-                rule);
+                rule,
+                node.has("second-opinion") ? node.get("second-opinion").flag() : base.secondOpinion());
     }
 
     private String template(ProfileNode node, @Nullable ThresholdRule rule) {
