@@ -5,14 +5,15 @@ package io.quorumwatch.bus;
  *
  * <p>What holds for all of them:
  * <ul>
- *   <li>Bodies are the records of this package; {@link BusCodec#registerAll} has made the bus know them. In one JVM a subscriber
+ *   <li>Bodies are the records of this package, except on {@link #members}; {@link BusCodec#registerAll} has made the bus know them. In one JVM a subscriber
  *       gets the very record that was sent; between JVMs, and through the bridge, its {@link JsonForm}.
  *   <li>Messages are published: every subscriber gets each one, at most once. Nothing is stored. Who subscribes late has missed what
  *       was said before, and waits for the next repetition.
  *   <li>Messages of one sender on one address arrive in the order in which they were sent. Between two senders, and between two
  *       addresses, nothing is promised: a verdict may arrive before the reading that caused it. Compare the times in the records.
  *   <li>A cluster's name stands in the address as it is configured. Dots in it mean nothing: addresses are compared whole.
- *   <li>On a clustered bus, each agent is a separate sender, named by {@link Origin}.
+ *   <li>On a clustered bus, each agent is a separate sender, named by {@link Origin}. A fleet's bus carries health, incidents,
+ *       verdicts and serving states, but no readings or log events.
  * </ul>
  */
 public final class Addresses {
@@ -25,9 +26,10 @@ public final class Addresses {
     /**
      * The aggregate of everything, a {@link HealthReport}.
      *
-     * <p><b>Sent by</b> the health aggregator, the only sender. <b>When</b>: each time that status, causes, or the status or reason of a
-     * component have changed; never merely because time has passed. A message sent here with {@code request} is answered with
-     * the present report at once; its body is ignored. <b>Order</b>: {@code generatedAt} never goes back. <b>Repetition</b>: two
+     * <p><b>Sent by</b> the health aggregator, the only sender. <b>When</b>: each time that status, causes, an incident, or the status,
+     * reason or severity of a component have changed; never merely because time has passed. Changes in quick succession share a report, and a
+     * fleet's bus gets at most one a second. A message sent here with {@code request} is answered with the present report at once; its
+     * body is ignored. <b>Order</b>: {@code generatedAt} never goes back. <b>Repetition</b>: two
      * reports in a row may say the same status, for another reason. <b>Silence</b> means that nothing has changed, or that the agent is
      * gone: who must know which, asks with {@code request} and takes a failed reply as {@code not_ready}.
      */
@@ -95,8 +97,8 @@ public final class Addresses {
     }
 
     /**
-     * Whether each member of the cluster serves. The body is a {@code JsonObject}, so subscribers need no codec: {@code watched},
-     * {@code at}, and {@code members} by name, each with {@code state}, {@code reason} and {@code since}.
+     * Whether each member of the cluster serves. The body is a {@code JsonObject}, so subscribers need no codec: {@code kind}, {@code watched},
+     * {@code at}, and {@code members} by name, each with {@code state}, a {@code reason} unless it serves, and {@code since} if known.
      *
      * <p><b>Sent by</b> the cluster state tracker, the only sender. <b>When</b>: with each scrape that changes a member's state.
      * <b>Order</b>: each message replaces the one before. <b>Repetition</b>: with the first scrape after 5 s without a change.

@@ -71,6 +71,21 @@ final class LiveEvaluation implements AutoCloseable {
         return results;
     }
 
+    /** Returns a list that collects every body published on the address from now on. */
+    <T> List<T> subscribe(String address) throws TimeoutException {
+        List<T> bodies = new ArrayList<>();
+        run(() -> vertx.eventBus()
+                .<T>localConsumer(address, message -> bodies.add(message.body()))
+                .completion());
+        return bodies;
+    }
+
+    /** Lets time pass without readings, and returns the time reached. */
+    Instant idle(Duration duration) throws TimeoutException {
+        run(() -> advanceTo(time.wall().plus(duration)));
+        return time.wall();
+    }
+
     private void start() throws Exception {
         Watchers watchers = new Watchers(time);
         HealthAggregator health = new HealthAggregator(
