@@ -8,19 +8,16 @@ import io.quorumwatch.generate.RunbookHtml;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.util.concurrent.Semaphore;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the base URL for links in notifications, and serves the runbook that they point to. Thread-safe. */
 public final class AlertLinks implements RouteSet {
 
-    private static final int MAX_CONCURRENT_RENDERS = 4;
     private static final String SECURITY_POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; frame-ancestors 'none'";
 
     private final ExternalUrl externalUrl;
-    private final Semaphore renders = new Semaphore(MAX_CONCURRENT_RENDERS);
     private volatile AgentConfig config;
 
     public AlertLinks(AgentConfig config, WebConfig web) {
@@ -49,17 +46,11 @@ public final class AlertLinks implements RouteSet {
                 && current.clusters().stream().noneMatch(each -> each.name().equals(name))) {
             Answer.refusal(404, "cluster not found", "/api/v1/clusters lists the clusters")
                     .to(request.request());
-        } else if (!renders.tryAcquire()) {
-            Answer.refusal(503, "too many runbook requests", "retry in a moment")
-                    .to(request.request());
         } else {
             request.response().putHeader("Content-Security-Policy", SECURITY_POLICY);
-            request.vertx()
-                    .executeBlocking(() -> Buffer.buffer(RunbookHtml.render(current, name)), false)
-                    .onComplete(rendered -> renders.release())
-                    .onSuccess(page ->
-                            Answer.of(200, "text/html; charset=utf-8", page).to(request.request()))
-                    .onFailure(request::fail);
+            ApiWorker.respond(
+                    request,
+                    () -> Answer.of(200, "text/html; charset=utf-8", Buffer.buffer(RunbookHtml.render(current, name))));
         }
     }
 }

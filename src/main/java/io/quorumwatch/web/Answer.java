@@ -94,7 +94,7 @@ public record Answer(
     /** Builds a response on a worker, because its size grows with the number of clusters. */
     static void fromWorker(RoutingContext request, Supplier<JsonObject> body) {
         boolean pretty = pretty(request);
-        whenThere(request.vertx().executeBlocking(() -> json(200, body.get().getMap(), pretty), false), request);
+        ApiWorker.respond(request, () -> json(200, body.get().getMap(), pretty));
     }
 
     /** Sends it, without the body when only the head was asked for. */

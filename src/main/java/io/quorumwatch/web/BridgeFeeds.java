@@ -45,7 +45,7 @@ final class BridgeFeeds {
                 .map(String::valueOf)
                 .filter(BridgeRelay.RELAYED.asMatchPredicate())
                 .collect(Collectors.toSet()));
-        List<Message<BusMessage>> batch = List.copyOf(feed.buffered);
+        List<Message<Object>> batch = List.copyOf(feed.buffered);
         feed.buffered.clear();
         return batch.size() == MAX_BUFFERED
                 ? Future.failedFuture("the subscriber is too far behind")
@@ -55,14 +55,15 @@ final class BridgeFeeds {
                         false);
     }
 
-    private static JsonObject envelope(Message<BusMessage> message) {
-        return JsonObject.of("type", "rec", "address", message.address(), "body", JsonForm.of(message.body()));
+    private static JsonObject envelope(Message<Object> message) {
+        Object body = message.body() instanceof BusMessage typed ? JsonForm.of(typed) : message.body();
+        return JsonObject.of("type", "rec", "address", message.address(), "body", body);
     }
 
     private final class Feed {
 
-        final Map<String, MessageConsumer<BusMessage>> consumers = new HashMap<>();
-        final List<Message<BusMessage>> buffered = new ArrayList<>();
+        final Map<String, MessageConsumer<Object>> consumers = new HashMap<>();
+        final List<Message<Object>> buffered = new ArrayList<>();
         final Alarm expiry;
 
         Feed(String agent) {
@@ -84,7 +85,7 @@ final class BridgeFeeds {
             }
         }
 
-        private void buffer(Message<BusMessage> message) {
+        private void buffer(Message<Object> message) {
             if (buffered.size() < MAX_BUFFERED) {
                 buffered.add(message);
             }

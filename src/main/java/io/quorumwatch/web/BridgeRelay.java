@@ -23,12 +23,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Gives WebSocket subscribers the verdicts and log events of clusters that other agents watch. It polls in batches, so subscribers cause
+ * Gives WebSocket subscribers the verdicts, serving states and log events of clusters that other agents watch. It polls in batches, so subscribers cause
  * at most one outstanding request per agent. Messages bypass the local bus, where they would pass for this agent's own. Used on one context.
  */
 final class BridgeRelay {
 
-    static final Pattern RELAYED = Pattern.compile("quorumwatch\\.(?:verdict|event)\\.(.+)");
+    static final Pattern RELAYED = Pattern.compile("quorumwatch\\.(?:verdict|members|event)\\.(.+)");
 
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);

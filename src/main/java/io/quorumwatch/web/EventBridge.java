@@ -106,7 +106,7 @@ final class EventBridge implements RouteSet {
 
     private boolean allowed(BridgeEvent event) {
         return switch (event.type()) {
-            case SOCKET_CREATED -> subscriptions.come(event.socket());
+            case SOCKET_CREATED -> admit(event.socket());
             case SOCKET_CLOSED, SOCKET_ERROR -> {
                 subscriptions.leave(event.socket());
                 yield true;
@@ -131,6 +131,19 @@ final class EventBridge implements RouteSet {
         };
     }
 
+    private boolean admit(SockJSSocket subscriber) {
+        boolean admitted = subscriptions.come(subscriber);
+        OpenSocket socket = socketOf(subscriber);
+        if (!admitted && socket != null) {
+            socket.refuse("too many subscribers");
+        }
+        return admitted;
+    }
+
+    private @Nullable OpenSocket socketOf(SockJSSocket subscriber) {
+        return sockets.of(subscriber.routingContext().request().connection());
+    }
+
     /** Reports are published only on change, so a new subscriber would otherwise have to wait for one. */
     private void sendCurrentHealth(BridgeEvent event) {
         JsonObject envelope = JsonObject.of("type", "rec", "address", Addresses.HEALTH, "body", health.report());
@@ -146,16 +159,21 @@ final class EventBridge implements RouteSet {
 
     /** The bus carries records, the bridge can write only JSON: the message is put into its JSON form on its way out. */
     private boolean translated(BridgeEvent event, JsonObject envelope) {
-        if (!(envelope.getValue("body") instanceof BusMessage body) || Origin.isRemote(vertx, envelope)) {
+        if (Origin.isRemote(vertx, envelope)) {
             return false;
         }
-        envelope.put("body", json(body));
+        Object body = envelope.getValue("body");
+        if (body instanceof BusMessage message) {
+            envelope.put("body", json(message));
+        } else if (!(body instanceof JsonObject && addressOf(event).startsWith(Addresses.members("")))) {
+            return false;
+        }
         return writable(event.socket());
     }
 
     /** Disconnects the subscriber if it is too far behind. */
     private boolean writable(SockJSSocket subscriber) {
-        OpenSocket socket = sockets.of(subscriber.routingContext().request().connection());
+        OpenSocket socket = socketOf(subscriber);
         if (socket == null) {
             return false;
         }

@@ -5,6 +5,7 @@ import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Serves the details of the clusters that this agent watches, to HTTP clients and to other agents. */
 final class LocalClusters {
@@ -33,12 +34,11 @@ final class LocalClusters {
             return Future.failedFuture("this agent does not watch the cluster");
         }
         return switch (request.part()) {
-            case STATE -> ok(request, ClusterJson.whole(cluster, directory.entry(cluster, clock.wall())));
-            case ROUNDS -> ok(request, ClusterJson.history(cluster));
-            case CHARTS -> ok(request, ChartsJson.of(sources.history(), cluster, clock.wall()));
-            // There can be tens of thousands of messages, so these are built on a worker, one at a time.
-            case MESSAGES -> vertx.executeBlocking(() -> details.messages(cluster, request.query()));
-            case COMPONENTS -> vertx.executeBlocking(() -> details.components(cluster, request.query()));
+            case STATE -> ok(request, () -> ClusterJson.whole(cluster, directory.entry(cluster, clock.wall())));
+            case ROUNDS -> ok(request, () -> ClusterJson.history(cluster));
+            case CHARTS -> ok(request, () -> ChartsJson.of(sources.history(), cluster, clock.wall()));
+            case MESSAGES -> ApiWorker.of(vertx).build(() -> details.messages(cluster, request.query()));
+            case COMPONENTS -> ApiWorker.of(vertx).build(() -> details.components(cluster, request.query()));
             // A cluster that is handed over during the check must not be reported as unknown.
             case RESTART_ADVICE, RESERVATION ->
                 restarts.respond(request)
@@ -47,7 +47,7 @@ final class LocalClusters {
         };
     }
 
-    private static Future<Answer> ok(ClusterRequest request, Map<String, Object> body) {
-        return Future.succeededFuture(Answer.json(200, body, request.pretty()));
+    private Future<Answer> ok(ClusterRequest request, Supplier<Map<String, Object>> body) {
+        return ApiWorker.of(vertx).build(() -> Answer.json(200, body.get(), request.pretty()));
     }
 }

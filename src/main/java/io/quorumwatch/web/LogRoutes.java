@@ -7,8 +7,8 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -36,14 +36,15 @@ final class LogRoutes implements RouteSet {
 
     private static final Answer NO_TOKEN =
             Answer.refusal(401, "bearer token required", "send the header Authorization: Bearer TOKEN");
-    private static final Answer WRONG_TOKEN =
-            Answer.refusal(401, "invalid token", "use the token in this member's token-file");
-    private static final Answer NOT_PUSHED = Answer.refusal(
-            403,
-            "log push is not enabled for this member",
-            "configure logs: {push: {token-file: FILE}} for this member");
+
+    /** One response for all three mistakes, so that a caller without a token cannot find out which names exist. */
+    private static final Answer WRONG_TOKEN = Answer.refusal(
+            401,
+            "invalid token, unknown member, or log push not enabled",
+            "check the names in the path, and use the token in the member's logs.push.token-file");
+
     private static final Answer UNKNOWN =
-            Answer.refusal(404, "cluster or member not found", "GET /api/v1/clusters lists the clusters");
+            Answer.refusal(404, "path not found", "POST to /api/v1/logs/{cluster}/{member}");
     private static final Answer BAD_TYPE = Answer.refusal(
             415, "unsupported media type", "send text/plain or application/x-ndjson with one log entry per line");
     private static final Answer BAD_ENCODING =
@@ -87,21 +88,20 @@ final class LogRoutes implements RouteSet {
             return;
         }
         LogIntake.Log log = intake.find(routing.pathParam("cluster"), routing.pathParam("member"));
-        Answer refused = log == null ? UNKNOWN : log.tokenFile() == null ? NOT_PUSHED : null;
-        if (log == null || refused != null) {
-            refusals.send(request, refused == null ? UNKNOWN : refused);
+        Path tokenFile = log == null ? null : log.tokenFile();
+        if (log == null || tokenFile == null) {
+            refusals.send(request, WRONG_TOKEN);
             return;
         }
-        BearerToken.matches(vertx, token, Objects.requireNonNull(log.tokenFile()))
-                .onComplete(read -> {
-                    if (read.failed()) {
-                        refusals.send(request, NO_SECRET);
-                    } else if (!read.result()) {
-                        refusals.send(request, WRONG_TOKEN);
-                    } else {
-                        admit(request, log);
-                    }
-                });
+        BearerToken.matches(vertx, token, tokenFile).onComplete(read -> {
+            if (read.failed()) {
+                refusals.send(request, NO_SECRET);
+            } else if (!read.result()) {
+                refusals.send(request, WRONG_TOKEN);
+            } else {
+                admit(request, log);
+            }
+        });
     }
 
     private void admit(HttpServerRequest request, LogIntake.Log log) {

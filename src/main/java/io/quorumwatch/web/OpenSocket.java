@@ -37,6 +37,12 @@ final class OpenSocket {
         channel().close();
     }
 
+    /** Closes with the status "try again later". */
+    void refuse(String reason) {
+        closing = true;
+        var unused = socket.close((short) 1013, reason);
+    }
+
     /** Asks for a sign of life; who has not given one since the last time is told goodbye, and who ignores that is cut off. */
     void ping() {
         if (answered) {

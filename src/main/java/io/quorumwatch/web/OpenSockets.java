@@ -8,6 +8,7 @@ import io.vertx.core.http.ServerWebSocket;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class OpenSockets {
 
     private final int unsentBytes;
-    private final Runnable gone;
+    private final Consumer<HttpConnection> gone;
     private final Map<HttpConnection, OpenSocket> open = new HashMap<>();
 
     /**
      * @param unsentBytes how much may wait for a subscriber before it is {@link OpenSocket#isBehind behind}
      * @param gone told on the event loop of every WebSocket that has gone: the connection that became one says nothing any more
      */
-    OpenSockets(int unsentBytes, Runnable gone) {
+    OpenSockets(int unsentBytes, Consumer<HttpConnection> gone) {
         this.unsentBytes = unsentBytes;
         this.gone = gone;
     }
@@ -53,7 +54,7 @@ final class OpenSockets {
         open.put(connection, opened);
         opened.whenGone(() -> {
             open.remove(connection);
-            gone.run();
+            gone.accept(connection);
         });
     }
 }

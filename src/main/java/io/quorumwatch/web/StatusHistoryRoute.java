@@ -6,7 +6,6 @@ import io.quorumwatch.health.history.StatusHistory;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
-import java.util.Map;
 
 /** {@code /api/v1/history}: the 24-hour status strips of all clusters in one response. */
 final class StatusHistoryRoute implements RouteSet {
@@ -21,21 +20,17 @@ final class StatusHistoryRoute implements RouteSet {
 
     @Override
     public void mount(Router router) {
-        RouteSet.read(router, "/api/v1/history", request -> {
-            boolean pretty = Answer.pretty(request);
-            Answer.whenThere(request.vertx().executeBlocking(() -> Answer.json(200, body(), pretty)), request);
-        });
+        RouteSet.read(router, "/api/v1/history", request -> Answer.fromWorker(request, this::body));
     }
 
-    private Map<String, Object> body() {
+    private JsonObject body() {
         StatusHistory.Day day = history.status().day(clock.wall());
         return new JsonObject()
                 .put("from", JsonForm.time(day.from()))
                 .put("step_seconds", StatusHistory.STEP_SECONDS)
                 .put(
                         "clusters",
-                        day.strips().stream().map(StatusHistoryRoute::json).toList())
-                .getMap();
+                        day.strips().stream().map(StatusHistoryRoute::json).toList());
     }
 
     private static JsonObject json(StatusHistory.Strip strip) {

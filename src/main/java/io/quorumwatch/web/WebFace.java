@@ -36,6 +36,7 @@ public final class WebFace extends VerticleBase {
     private final AgentClock clock;
     private final ProbeRoutes probes;
     private final OpenSockets sockets;
+    private final ConnectionLimit connections;
     private @Nullable HealthPages health;
     private @Nullable HttpServer server;
     private @Nullable BasicAuth auth;
@@ -43,14 +44,14 @@ public final class WebFace extends VerticleBase {
     private @Nullable SocketPulse pulse;
     private @Nullable ReportPulse reports;
     private volatile boolean listening;
-    private int connections;
 
     public WebFace(WebSettings settings, WebSources sources, AgentClock clock) {
         this.settings = settings;
         this.sources = sources;
         this.clock = clock;
         probes = new ProbeRoutes(sources, clock);
-        sockets = new OpenSockets(settings.limits().unsentBytes(), () -> connections--);
+        connections = new ConnectionLimit(settings.limits().connections(), this::isWebSocket);
+        sockets = new OpenSockets(settings.limits().unsentBytes(), connections::closed);
     }
 
     /** Listens. Fails when the address is taken, or a certificate cannot be read. */
@@ -61,10 +62,14 @@ public final class WebFace extends VerticleBase {
                 settings.web().users());
         HealthPages pages = new HealthPages(sources.health(), context);
         health = pages;
+        FrontDoor entry = new FrontDoor(pages, auth, request -> router().handle(request));
         server = vertx.createHttpServer(ServerOptions.of(settings))
                 .connectionHandler(this::admit)
                 .invalidRequestHandler(Refusals::invalid)
-                .requestHandler(new FrontDoor(pages, auth, request -> router().handle(request)));
+                .requestHandler(request -> {
+                    connections.received(request);
+                    entry.handle(request);
+                });
         return server.listen().onSuccess(opened -> {
             listening = true;
             pulse = new SocketPulse(
@@ -183,7 +188,7 @@ public final class WebFace extends VerticleBase {
     }
 
     /**
-     * Turns surplus connections away, and those that came in the moment between the port's opening and its announcement: Vert.x counts
+     * Applies the connection limit, and closes connections that came in the moment between the port's opening and its announcement: Vert.x counts
      * for a server from its announcement on, and stumbles over a request on a connection that it has not counted, which would
      * then wait for an answer until the idle time-out.
      */
@@ -192,10 +197,10 @@ public final class WebFace extends VerticleBase {
             connection.close();
             return;
         }
-        connections++;
-        connection.closeHandler(closed -> connections--);
-        if (connections > settings.limits().connections()) {
-            connection.close();
-        }
+        connections.opened(connection);
+    }
+
+    private boolean isWebSocket(HttpConnection connection) {
+        return sockets.of(connection) != null;
     }
 }

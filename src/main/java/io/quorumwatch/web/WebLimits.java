@@ -9,7 +9,7 @@ import java.time.Duration;
  *     subscribers are pinged more often than that, and their answers count
  * @param uriBytes the longest request line, bytes
  * @param headerBytes the largest request head, bytes
- * @param connections how many connections there may be at once; further ones are closed, so that no crowd of clients uses up the
+ * @param connections how many connections there may be at once; a further one replaces an idle one, so that no crowd of clients uses up the
  *     file descriptors that looking at members needs
  * @param subscribers how many of them may be subscribers of the event bus
  * @param subscriptions to how many addresses all subscribers together may listen; each costs memory, also one of which nobody speaks

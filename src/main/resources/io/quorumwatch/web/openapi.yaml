@@ -136,6 +136,7 @@ paths:
                   status: {$ref: "#/components/schemas/Status", description: "Overall status, as in /health."}
                   generated_at: {type: string, format: date-time}
                   clusters: {type: array, items: {$ref: "#/components/schemas/ClusterSummary"}}
+        "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/clusters/{cluster}:
     get:
       tags: [clusters]
@@ -357,6 +358,7 @@ paths:
                         ready_seconds: {type: integer}
                         affected_seconds: {type: integer}
                         not_ready_seconds: {type: integer}
+        "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/clusters/{cluster}/charts:
     get:
       tags: [clusters]
@@ -411,6 +413,7 @@ paths:
                 required: [incidents]
                 properties:
                   incidents: {type: array, items: {$ref: "#/components/schemas/Incident"}}
+        "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/incidents/{id}:
     get:
       tags: [clusters]
@@ -452,6 +455,7 @@ paths:
                         conditions: {type: array, items: {type: string}}
                         reason: {type: string, description: What is missing.}
                         remedy: {type: string, description: How to supply the missing input.}
+        "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/fleet:
     get:
       tags: [clusters]
@@ -463,6 +467,7 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Fleet"}
+        "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/maintenance:
     get:
       tags: [maintenance]
@@ -544,9 +549,10 @@ paths:
 
         Send `{"type":"register","address":"quorumwatch.health"}` to subscribe, and receive
         `{"type":"rec","address":…,"body":…}` for each message. Addresses: `quorumwatch.health`, `quorumwatch.incident`,
-        `quorumwatch.reading.<cluster>`, `quorumwatch.verdict.<cluster>` and `quorumwatch.event.<cluster>`. Nothing can be sent to the
+        `quorumwatch.reading.<cluster>`, `quorumwatch.members.<cluster>`, `quorumwatch.verdict.<cluster>` and
+        `quorumwatch.event.<cluster>`. Nothing can be sent to the
         bus: `send` and `publish` return `{"type":"err","body":"access_denied"}`. Frames are binary and contain UTF-8 JSON. The server
-        disconnects clients that ignore WebSocket pings or fall too far behind.
+        disconnects clients that ignore WebSocket pings or fall too far behind. At the subscriber limit it closes with code 1013.
       responses:
         "101": {description: Upgraded to WebSocket.}
         "400": {description: Not a WebSocket handshake.}
@@ -584,8 +590,6 @@ paths:
                   dropped: {type: integer, description: Accepted lines that were truncated.}
         "400": {$ref: "#/components/responses/Refusal"}
         "401": {$ref: "#/components/responses/Refusal"}
-        "403": {$ref: "#/components/responses/Refusal"}
-        "404": {$ref: "#/components/responses/Refusal"}
         "408": {$ref: "#/components/responses/Refusal"}
         "413": {$ref: "#/components/responses/Refusal"}
         "415": {$ref: "#/components/responses/Refusal"}

@@ -108,8 +108,8 @@ class LogPushIT {
 
         assertThat(none.status()).isEqualTo(401);
         assertThat(wrong.status()).isEqualTo(401);
-        assertThat(unknown.status()).isEqualTo(404);
-        assertThat(withoutPush.status()).isEqualTo(403);
+        assertThat(unknown.status()).isEqualTo(401);
+        assertThat(withoutPush.status()).isEqualTo(401);
         assertThat(push(text(2)).status()).isEqualTo(200);
         FinalizedRounds.await(events, 2, 2);
     }

@@ -125,11 +125,22 @@ class EventBridgeVertxTest {
     }
 
     @Test
-    void limitsTheNumberOfSubscribers() throws Exception {
+    void deliversServingStates() throws Exception {
+        WebSocket socket = subscribe("/eventbus/websocket", Addresses.members("acme"));
+        JsonObject states = JsonObject.of("kind", "members", "watched", "acme");
+        publishUntilHeard(Addresses.members("acme"), states);
+        assertThat(next().getJsonObject("body")).isEqualTo(states);
+        await(socket.close());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {RawSubscriber.PLAIN, RawSubscriber.SOCK_JS})
+    void refusesASubscriberOverTheLimitWithAReason(String path) throws Exception {
         WebSocket first = subscribe("/eventbus/websocket", Addresses.HEALTH);
         WebSocket second = subscribe("/eventbus/websocket", Addresses.HEALTH);
-        RawSubscriber third = RawSubscriber.asking(site.vertx, site.port(), RawSubscriber.PLAIN);
-        third.awaitText(RawSubscriber.GOODBYE);
+        RawSubscriber third = RawSubscriber.asking(site.vertx, site.port(), path);
+        // The length, the status 1013 and the reason.
+        third.awaitText(RawSubscriber.GOODBYE + "\u0016\u0003\u00f5too many subscribers");
         await(third.socket.close());
         await(first.close());
         await(second.close());

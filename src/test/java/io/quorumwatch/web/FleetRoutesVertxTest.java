@@ -201,6 +201,26 @@ class FleetRoutesVertxTest {
     }
 
     @Test
+    void relaysServingStates() throws Exception {
+        List<JsonObject> received = new CopyOnWriteArrayList<>();
+        String address = Addresses.members("acme");
+        JsonObject states = JsonObject.of("kind", "members", "watched", "acme");
+        await(OnLoop.ask(
+                c.vertx,
+                () -> c.webSockets
+                        .connect(c.port(), "127.0.0.1", "/eventbus/websocket")
+                        .compose(socket -> socket.handler(frame ->
+                                        received.add(frame.toJsonObject().getJsonObject("body")))
+                                .writeTextMessage(JsonObject.of("type", "register", "address", address)
+                                        .encode()))));
+
+        Eventually.passes("relayed serving states", Waiting.LIMIT, () -> {
+            a.vertx.eventBus().publish(address, states);
+            assertThat(received).contains(states);
+        });
+    }
+
+    @Test
     void pushedLogsReachEveryOwnerInOrder() throws Exception {
         List<String> lines =
                 IntStream.range(0, 20_000).mapToObj(i -> "línea " + i).toList();

@@ -199,11 +199,20 @@ class LogPushVertxTest {
     }
 
     @Test
+    void aCallerWithoutTheTokenCannotTellWhichNamesExist() throws Exception {
+        var known = push(PATH, "x", "Authorization", "Bearer wrong");
+        assertRefused(known, 401);
+        for (String name : List.of("acme/nobody", "other/s1", "acme/file")) {
+            var other = authorized("/api/v1/logs/" + name, "x");
+            assertRefused(other, 401);
+            assertThat(other.body()).isEqualTo(known.body());
+        }
+        assertThat(taken).isEmpty();
+    }
+
+    @Test
     void refusesWhatItDoesNotKnow() throws Exception {
-        assertRefused(authorized("/api/v1/logs/acme/nobody", "x"), 404);
-        assertRefused(authorized("/api/v1/logs/other/s1", "x"), 404);
         assertRefused(authorized("/api/v1/logs/acme", "x"), 404);
-        assertRefused(authorized("/api/v1/logs/acme/file", "x"), 403);
         assertRefused(authorized(PATH, "x", "Content-Type", "application/octet-stream"), 415);
         assertRefused(authorized(PATH, "x", "Content-Encoding", "br"), 415);
         assertThat(site.ask("GET", PATH, java.util.Map.of()).statusCode()).isEqualTo(405);

@@ -88,7 +88,8 @@ class OpenApiTest {
                             vertx,
                             new HealthRoutes(new HealthPages(sources.health(), vertx.getOrCreateContext())),
                             new ProbeRoutes(sources, clock),
-                            new EventBridge(vertx, WebLimits.DEFAULT, new OpenSockets(1, () -> {}), sources, clock),
+                            new EventBridge(
+                                    vertx, WebLimits.DEFAULT, new OpenSockets(1, connection -> {}), sources, clock),
                             sources,
                             clock)
                     .forEach(routes -> routes.mount(router));

@@ -53,7 +53,7 @@ class SlowSubscriberVertxTest {
     void listen() throws Exception {
         BusCodec.registerAll(vertx.eventBus());
         WebLimits limits = new WebLimits(Duration.ofMinutes(10), 4096, 8192, 8, 8, 1000, UNSENT);
-        OpenSockets sockets = new OpenSockets(UNSENT, gone::release);
+        OpenSockets sockets = new OpenSockets(UNSENT, connection -> gone.release());
         Router router = Router.router(vertx);
         WebSources sources = new WebSources(
                 new HealthSnapshot(Instant.EPOCH),

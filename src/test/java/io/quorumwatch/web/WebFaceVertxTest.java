@@ -331,18 +331,6 @@ class WebFaceVertxTest {
     }
 
     @Test
-    void keepsConnectionsToTheirNumber() throws Exception {
-        WebLimits few = new WebLimits(Duration.ofSeconds(30), 4096, 8192, 2, 4, 1000, 65_536);
-        try (Site small = Site.open(WebConfig.OPEN, few)) {
-            NetSocket first = await(small.net.connect(small.port(), "127.0.0.1"));
-            NetSocket second = await(small.net.connect(small.port(), "127.0.0.1"));
-            assertThat(small.raw("")).isEmpty();
-            await(first.close());
-            await(second.close());
-        }
-    }
-
-    @Test
     void givesManyProbersTheSameAnswer() throws Exception {
         ExecutorService probers = Executors.newFixedThreadPool(16);
         try {
