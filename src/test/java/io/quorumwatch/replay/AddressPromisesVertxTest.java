@@ -116,7 +116,8 @@ class AddressPromisesVertxTest {
                 JsonObject member = message.getJsonObject("members").getJsonObject(reading.member());
                 String state = member.getString("state");
                 assertThat(member.containsKey("reason")).isEqualTo(!state.equals("serving"));
-                assertThat(member.containsKey("since") || state.equals("unknown")).isTrue();
+                assertThat(member.containsKey("since") || state.equals("unknown"))
+                        .isTrue();
             }
         });
         pairs(messages, (before, after) -> {

@@ -12,7 +12,7 @@ import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.incident.diagnosis.Cause;
-import io.quorumwatch.watcher.raft.DiskSync;
+import io.quorumwatch.state.DiskSync;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.ProbeResult;
-import io.quorumwatch.watcher.raft.DiskSync;
+import io.quorumwatch.state.DiskSync;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.MemberView.Sight;
 import io.quorumwatch.judge.RivalLeaders;
+import io.quorumwatch.state.DiskSync;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -15,6 +15,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.DiskSync;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -13,6 +13,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.DiskSync;
 import io.quorumwatch.watcher.raft.Falls.Fall;
 import java.time.Duration;
 import java.time.Instant;

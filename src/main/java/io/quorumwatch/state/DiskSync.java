@@ -1,4 +1,4 @@
-package io.quorumwatch.watcher.raft;
+package io.quorumwatch.state;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
@@ -23,7 +23,7 @@ public final class DiskSync {
      * A leader whose index has advanced this often commits now, and has caught up with what it announced before. Two advances prove
      * nothing: one may be the fsync that was running, and one the acknowledgements that queued up behind it.
      */
-    static final int PROVING_ADVANCES = 3;
+    public static final int PROVING_ADVANCES = 3;
 
     private DiskSync() {}
 
@@ -33,7 +33,7 @@ public final class DiskSync {
     }
 
     /** Whether the member's gauges may be out of date because of its disk. */
-    static boolean mayDelayGauges(Signals signals, WatchPlan plan) {
+    public static boolean mayDelayGauges(Signals signals, WatchPlan plan) {
         return isSlow(signals, plan)
                 || signals.isTrue(WAIT_SIGNAL)
                 || signals.get(MEAN_SIGNAL) > plan.limit(Limit.FSYNC_SECONDS);
