@@ -104,12 +104,7 @@ public enum Condition implements ConditionSpec {
             seconds(20),
             "a member does not apply committed entries",
             "Client requests fail"),
-    NO_SERVING_MEMBER(
-            Concern.RAFT,
-            seconds(10),
-            seconds(20),
-            "the cluster has a leader, but no member serves clients",
-            "Client requests fail"),
+    NO_SERVING_MEMBER(Concern.RAFT, seconds(10), seconds(20), "no member serves clients", "Client requests fail"),
     MEMBER_NOT_SERVING(
             Concern.RAFT, seconds(6), null, "a {term:member} does not serve its clients", "Client requests fail"),
     QUORUM_WRITES_LOST(Concern.RAFT, seconds(60), null, "too few {term:followers} acknowledge writes", "Write path"),

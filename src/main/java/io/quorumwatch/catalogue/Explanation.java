@@ -99,7 +99,7 @@ public final class Explanation {
             case APPLY_STALLED ->
                 "A member's applied index is below its commit index and does not advance. Requests to it time out.";
             case NO_SERVING_MEMBER ->
-                "Every running voter is stalled, fails its health check or does not accept new connections.";
+                "Every running voter is stalled, has no leader, fails its health check or does not accept new connections.";
             case MEMBER_NOT_SERVING ->
                 "A voter is cut off, stalled, lagging, silent or failing its health check. Unless it restarts, the "
                         + "condition stays active until it has served for 30 seconds.";

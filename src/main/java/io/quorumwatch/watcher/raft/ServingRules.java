@@ -168,7 +168,7 @@ final class ServingRules implements RaftRules.Part {
     private void assessCluster(Instant now, ClusterView view, Findings findings) {
         MemberView leader = view.singleLeader(now);
         if (leader == null) {
-            findings.reportUnknown(NO_SERVING_MEMBER, null, Followers.noLeader(now, view), Map::of);
+            assessWithoutLeader(now, view, findings);
             return;
         }
         Map<String, List<String>> failing = new TreeMap<>();
@@ -184,6 +184,23 @@ final class ServingRules implements RaftRules.Part {
             }
         }
         findings.reportTrue(NO_SERVING_MEMBER, null, now, () -> new TreeMap<>(failing));
+    }
+
+    /** A stalled member goes on reporting the leader that it last heard, which hides the outage from {@code leader-absent}. */
+    private static void assessWithoutLeader(Instant now, ClusterView view, Findings findings) {
+        Map<String, List<String>> failing = new TreeMap<>();
+        boolean allFail = view.unnamed() == 0;
+        for (MemberView member : view.committee()) {
+            Serving serving = view.state().serving(member.name(), now);
+            allFail &= serving.fails();
+            failing.computeIfAbsent(serving.label().replace('-', '_'), key -> new ArrayList<>())
+                    .add(member.name());
+        }
+        if (allFail && failing.containsKey(Serving.Reason.STALLED.word())) {
+            findings.reportTrue(NO_SERVING_MEMBER, null, now, () -> new TreeMap<>(failing));
+        } else {
+            findings.reportUnknown(NO_SERVING_MEMBER, null, Followers.noLeader(now, view), Map::of);
+        }
     }
 
     /** The evidence key for why the member fails its clients; null if nothing says that it does. Alarms have their own conditions. */
