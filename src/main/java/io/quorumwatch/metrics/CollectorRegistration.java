@@ -1,9 +1,9 @@
 package io.quorumwatch.metrics;
 
+import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.quorumwatch.face.metrics.VertxMetrics;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -30,7 +30,7 @@ record CollectorRegistration(PrometheusMeterRegistry registry, MultiCollector co
             LOGGER.atWarn()
                     .addKeyValue("remedy", "Give each agent its own registry")
                     .log("metrics_registry_in_use");
-            registry = VertxMetrics.newRegistry();
+            registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         }
         registry.getPrometheusRegistry().register(collector);
         return new CollectorRegistration(registry, collector);

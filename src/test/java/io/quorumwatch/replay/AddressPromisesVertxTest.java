@@ -30,8 +30,8 @@ class AddressPromisesVertxTest {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
-    /** A timer fires with the next step of virtual time. */
-    private static final Duration MAX_GAP = HEARTBEAT.plusMillis(50);
+    /** Watchers check for due heartbeats every 100 ms, and virtual time advances in steps of 25 ms. */
+    private static final Duration MAX_GAP = HEARTBEAT.plusMillis(125);
 
     @ParameterizedTest
     @ValueSource(strings = {"etcd/majority-stop", "mosaik/link-cut-3"})
