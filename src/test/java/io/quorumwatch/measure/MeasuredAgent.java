@@ -4,12 +4,15 @@ import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.HttpProbe;
+import io.quorumwatch.testing.process.Programs;
 import io.quorumwatch.testing.process.WorkDirectory;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +104,22 @@ final class MeasuredAgent implements AutoCloseable {
                 Math.round(after.sum("quorumwatch_member_up", Map.of())),
                 increase(before, after, "quorumwatch_pauses_total", Map.of()),
                 after.percentileSince(before, "quorumwatch_event_loop_lag_seconds", 99));
+    }
+
+    /** Lists the live objects by class. This pauses the agent, so call it after measuring. Without a JDK it only warns. */
+    void saveHeapHistogram(Path file) {
+        String jcmd = Programs.java().resolveSibling("jcmd").toString();
+        try {
+            var unused = new ProcessBuilder(jcmd, Long.toString(process.pid()), "GC.class_histogram")
+                    .redirectErrorStream(true)
+                    .redirectOutput(file.toFile())
+                    .start()
+                    .onExit()
+                    .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .join();
+        } catch (IOException e) {
+            System.err.println("No heap histogram: " + e.getMessage());
+        }
     }
 
     private static boolean reportFailure(@Nullable Object response, @Nullable Throwable failure) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.measure;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -62,6 +63,7 @@ final class ScaleMeasure implements Measure {
                 MeasuredAgent.Window result = agent.measure(warmUp, window, EXPORT_INTERVAL);
                 String health =
                         agent.http().get("/health").json().path("status").asText();
+                agent.saveHeapHistogram(Path.of("target", "heap-" + targets.size() + ".txt"));
                 return new Run(
                         targets.size(),
                         result.millisPerScrape(),
