@@ -48,6 +48,15 @@ class LogEncoderTest {
     }
 
     @Test
+    void usesPlainWordsInTextAndTheReleasedValuesInJson() {
+        var transition =
+                event(Level.INFO, "state_transition", field("target_member", "sure"), field("reason", "looked"));
+
+        assertThat(LogLines.text(transition)).endsWith("state_transition target_member=sure reason=evaluated\n");
+        assertThat(LogLines.json(transition)).contains("\"reason\":\"looked\"");
+    }
+
+    @Test
     void saysThatALibraryHasSpokenAndWhatItSaid() {
         assertThat(LogLines.json(event(Level.ERROR, "Something is {} off")))
                 .endsWith("\"msg\":\"library_message\",\"cluster_id\":\"agent\",\"node_id\":\"watcher-1\","

@@ -268,6 +268,16 @@ class MetricsLedgerTest {
     }
 
     @Test
+    void onlyAMemberThatIsKnownToServeIsServing() {
+        feed.sees("a", Map.of()).sees("b", Map.of()).misses("b", ScrapeFailure.REFUSED);
+        assertThat(feed.samples("member_serving"))
+                .containsExactly(
+                        "member_serving{member=\"a\",watched=\"acme\"} 1",
+                        "member_serving{member=\"b\",watched=\"acme\"} 0",
+                        "member_serving{member=\"c\",watched=\"acme\"} 0");
+    }
+
+    @Test
     void showsLinksToConfiguredPeersOnly() {
         feed.sees("acme", "a", "committee", LEADING, Map.of("b", true, "c", false, "12D3KooW", true));
         assertThat(feed.samples("link_up"))

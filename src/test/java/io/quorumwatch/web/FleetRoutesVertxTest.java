@@ -154,6 +154,13 @@ class FleetRoutesVertxTest {
     }
 
     @Test
+    void statusNamesTheMembersThatAreNotKnownToServe() {
+        assertThat(cli("status").out())
+                .contains("    aggregator may not be serving")
+                .doesNotContain("server-2 may");
+    }
+
+    @Test
     void statusShowsFleetProblems() {
         watchedBy(watcher("a", false), watcher("b", true));
 
