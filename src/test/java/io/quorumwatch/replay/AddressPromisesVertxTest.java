@@ -115,7 +115,7 @@ class AddressPromisesVertxTest {
             for (MemberReading reading : readings.subList(0, 3)) {
                 JsonObject member = message.getJsonObject("members").getJsonObject(reading.member());
                 String state = member.getString("state");
-                assertThat(member.containsKey("reason")).isEqualTo(!state.equals("serving"));
+                assertThat(member.containsKey("reason")).isEqualTo(state.equals("not-serving"));
                 assertThat(member.containsKey("since") || state.equals("unknown"))
                         .isTrue();
             }

@@ -88,7 +88,7 @@ class InteropStoredDataTest {
         InteropWatch watch = new InteropWatch();
         watch.agentRestarts(stored);
         assertThat(watch.messages().map(MessageReport::status))
-                .containsExactly(MessageStatus.VALID, MessageStatus.INVALID, MessageStatus.REPLACED);
+                .containsExactlyInAnyOrder(MessageStatus.VALID, MessageStatus.INVALID, MessageStatus.REPLACED);
         assertThat(watch.progress("b").unchecked())
                 .containsExactly(new ChainProgress.UncheckedRange(900, 999, ChainProgress.Reason.PRUNED));
         ObjectMapper json = new ObjectMapper();

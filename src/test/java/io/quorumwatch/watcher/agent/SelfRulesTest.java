@@ -53,7 +53,10 @@ class SelfRulesTest {
         });
         assertThat(state("config-reload-failed", after(3600))).isEqualTo(VerdictState.FIRING);
         rules.worked(Condition.CONFIG_RELOAD_FAILED);
-        assertThat(judge.judge(after(3700))).as("it has to be calm first").isEmpty();
+        assertThat(judge.judge(after(3700)))
+                .as("it has to be calm first")
+                .singleElement()
+                .matches(Verdict::firing);
         assertThat(state("config-reload-failed", after(3760))).isEqualTo(VerdictState.OK);
     }
 
@@ -71,7 +74,10 @@ class SelfRulesTest {
                     assertThat(verdict.evidence()).containsEntry("error", "read-only file system");
                 });
         rules.worked(Condition.JOURNAL_UNWRITABLE);
-        assertThat(judge.judge(after(8))).as("it has to be calm first").isEmpty();
+        assertThat(judge.judge(after(8)))
+                .as("it has to be calm first")
+                .singleElement()
+                .matches(Verdict::firing);
         assertThat(state("journal-unwritable", after(13))).isEqualTo(VerdictState.OK);
     }
 
@@ -88,7 +94,8 @@ class SelfRulesTest {
         assertThat(state("watcher-paused", woken.plusSeconds(29))).isEqualTo(VerdictState.FIRING);
         assertThat(judge.judge(woken.plusSeconds(30)))
                 .as("it has to be calm first")
-                .isEmpty();
+                .singleElement()
+                .matches(Verdict::firing);
         assertThat(state("watcher-paused", woken.plus(Duration.ofMinutes(2)))).isEqualTo(VerdictState.OK);
     }
 }

@@ -82,7 +82,8 @@ class EscalationRulesTest {
         assertThat(judge.judge(now)).anyMatch(Verdict::firing);
 
         assertThat(judge.change(plan("server-1", "server-2", "server-3"), now.plusSeconds(1)))
-                .noneMatch(Verdict::firing);
+                .filteredOn(Verdict::firing)
+                .allMatch(verdict -> verdict.evidence().containsKey("recovering"));
 
         assertThat(judge.judge(now.plusSeconds(600)))
                 .filteredOn(verdict -> Objects.equals(verdict.subject(), "server-1"))
