@@ -98,7 +98,7 @@ public final class Addresses {
 
     /**
      * Whether each member of the cluster serves. The body is a {@code JsonObject}, so subscribers need no codec: {@code kind}, {@code watched},
-     * {@code at}, and {@code members} by name, each with {@code state}, a {@code reason} unless it serves, and {@code since} if known.
+     * {@code at}, and {@code members} by name, each with {@code state}, a {@code reason} if it is not serving, and {@code since} if known.
      *
      * <p><b>Sent by</b> the cluster state tracker, the only sender. <b>When</b>: with each scrape that changes a member's state.
      * <b>Order</b>: each message replaces the one before. <b>Repetition</b>: with the first scrape after 5 s without a change.

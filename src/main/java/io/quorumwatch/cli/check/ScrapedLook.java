@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.cli.agent.DiscoveredMembers;
 import io.quorumwatch.cli.check.OneShotScraper.Scrape;
@@ -94,8 +95,12 @@ public final class ScrapedLook implements LiveLook {
         return MemberCoverage.warnings(cluster.name(), observed, failed);
     }
 
-    /** A signal is not missing if the member list supplied it, or if it describes peers and there are none. */
+    /**
+     * A signal is not missing if the member list supplied it, or if it describes peers and there are none. Signals that only support a
+     * diagnosis compare members, so a cluster of one does not miss them either.
+     */
     private static TargetLook withoutFalseGaps(TargetLook report, Signals signals) {
+        boolean alone = signals.get(Signal.COMMITTEE_SIZE) == 1;
         return new TargetLook(
                 report.watched(),
                 report.member(),
@@ -105,6 +110,7 @@ public final class ScrapedLook implements LiveLook {
                 report.missing().stream()
                         .filter(missing ->
                                 !signals.has(missing.signal()) && !PeerSignals.cannotExist(missing.signal(), signals))
+                        .filter(missing -> !alone || !missing.blinds().isEmpty())
                         .toList(),
                 report.hint(),
                 report.warning());
