@@ -2,15 +2,24 @@ package io.quorumwatch.lab;
 
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Testbed;
+import java.util.List;
 import java.util.Optional;
 
 /** One cluster of the system under test. Members are stopped through their {@link Host}. */
-public interface Cluster {
+public interface Cluster extends AutoCloseable {
 
     Testbed testbed();
 
     /** Starts the member on whatever data it has, without waiting for it. */
     void start(Host member);
+
+    /** Called once, after the first start of all members. */
+    default void initialize() {}
+
+    /** Stops the member as an operator would for a rolling restart. */
+    default void stop(Host member) {
+        member.stop();
+    }
 
     /** Writes a value of this size through the member, over a new connection. Returns whether it was confirmed within 5 s. */
     boolean write(Host member, int bytes);
@@ -21,4 +30,13 @@ public interface Cluster {
 
     /** The member's entry in the agent's configuration, as a YAML flow mapping. */
     String configuration(Host member);
+
+    /** Further keys of the cluster's entry, each as {@code key: value} in YAML flow style. */
+    default List<String> settings() {
+        return List.of();
+    }
+
+    /** Ends the cluster's own threads. The testbed ends its processes. */
+    @Override
+    default void close() {}
 }

@@ -65,6 +65,13 @@ public final class CommonFaults {
                 Fault.of("full-disk", LEADER, each(CommonFaults::fillDisk)));
     }
 
+    public static Fault named(String kind) {
+        return all().stream()
+                .filter(fault -> fault.kind().equals(kind))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Applies a fault to each target. */
     public static Injector each(BiFunction<Cluster, Host, Undo> fault) {
         return (cluster, targets) -> Undo.all(

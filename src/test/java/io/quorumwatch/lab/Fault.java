@@ -6,8 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** One kind of fault. */
-public record Fault(String kind, Target target, Set<Trait> traits, Injector injector) {
+/**
+ * One kind of fault.
+ *
+ * @param duration how long it is left alone
+ */
+public record Fault(String kind, Target target, Set<Trait> traits, Injector injector, Duration duration) {
 
     /** Which members it hits. */
     public enum Target {
@@ -27,7 +31,9 @@ public record Fault(String kind, Target target, Set<Trait> traits, Injector inje
         /** Ends by itself within seconds. */
         BRIEF,
         /** Comes and goes, so it needs longer to show, and a restart must last long enough to meet it. */
-        INTERMITTENT
+        INTERMITTENT,
+        /** The lab restarts each member in turn, as soon as the agent approves. */
+        ROLLING
     }
 
     @FunctionalInterface
@@ -37,16 +43,18 @@ public record Fault(String kind, Target target, Set<Trait> traits, Injector inje
         Undo inject(Cluster cluster, List<Host> targets);
     }
 
+    /** A lasting fault exceeds every allowed delay, so that a missed outage cannot go unscored. */
     public static Fault of(String kind, Target target, Injector injector, Trait... traits) {
-        return new Fault(kind, target, Set.of(traits), injector);
+        Set<Trait> all = Set.of(traits);
+        int seconds = all.contains(Trait.BRIEF) ? 20 : all.contains(Trait.INTERMITTENT) ? 75 : 45;
+        return new Fault(kind, target, all, injector, Duration.ofSeconds(seconds));
+    }
+
+    public Fault lasting(Duration other) {
+        return new Fault(kind, target, traits, injector, other);
     }
 
     boolean is(Trait trait) {
         return traits.contains(trait);
-    }
-
-    /** How long the fault is left alone. A lasting one exceeds every allowed delay, so that a missed outage cannot go unscored. */
-    Duration duration() {
-        return Duration.ofSeconds(is(Trait.BRIEF) ? 20 : is(Trait.INTERMITTENT) ? 75 : 45);
     }
 }

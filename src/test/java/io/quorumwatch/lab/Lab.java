@@ -1,7 +1,6 @@
 package io.quorumwatch.lab;
 
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.lab.etcd.Etcd;
 import io.quorumwatch.lab.score.Report;
 import io.quorumwatch.lab.score.Score;
 import io.quorumwatch.lab.testbed.Commands;
@@ -25,11 +24,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The command line of the fault lab. */
 @Command(
-        name = "scripts/benchmark etcd-faults",
-        description = "Inject seeded faults into real clusters and score the agent against a writing client.",
+        name = "scripts/benchmark faults",
+        description = "Inject faults into real clusters and score the agent against a writing client.",
         showDefaultValues = true,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
@@ -39,13 +39,16 @@ final class Lab implements Callable<Integer> {
     /** Clusters that start at the same moment compete for CPU and hold needless elections. */
     private static final Duration STAGGER = Duration.ofSeconds(4);
 
+    @Parameters(paramLabel = "SYSTEM", description = "The profile to test, such as etcd or vault")
+    private String name = "";
+
     @Option(names = "--seed", description = "Chooses the faults, cluster sizes, members and restarts")
     private long seed = 1;
 
     @Option(
             names = "--faults",
             paramLabel = "N",
-            description = "Number of trials; default: 60, or one per kind with --kinds")
+            description = "Draw this many trials from the seed; default: one per kind, and 60 for all kinds of etcd")
     private @Nullable Integer count;
 
     @Option(names = "--kinds", split = ",", paramLabel = "KIND", description = "Only these kinds; A+B is a pair")
@@ -54,8 +57,11 @@ final class Lab implements Callable<Integer> {
     @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
     private int parallel = 8;
 
-    @Option(names = "--server", paramLabel = "FILE", description = "The etcd program")
-    private Path server = Path.of(System.getProperty("quorumwatch.etcd", "etcd"));
+    @Option(
+            names = "--server",
+            paramLabel = "FILE",
+            description = "The server program; default: the one that the lab fetches")
+    private @Nullable Path program;
 
     @Option(
             names = "--to",
@@ -92,10 +98,11 @@ final class Lab implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        SystemUnderTest system = new Etcd(server);
+        SystemUnderTest system;
         Path directory = replayed != null ? replayed : stored;
         List<Plan> plans = List.of();
         try {
+            system = Systems.named(name, server());
             if (directory == null) {
                 plans = plans(system);
             } else {
@@ -130,13 +137,22 @@ final class Lab implements Callable<Integer> {
     }
 
     private List<Plan> plans(SystemUnderTest system) {
-        int trials = count != null ? count : kinds == null ? 60 : kinds.size();
-        require(trials >= 1 && trials <= Testbed.MAX_CLUSTERS, "--faults must be from 1 to " + Testbed.MAX_CLUSTERS);
         require(parallel >= 1, "--parallel must be at least 1");
         require(
                 output == null || !Files.exists(output),
                 output + " already exists; choose another directory with --to");
-        return Plan.draw(system.faults(), kinds == null ? List.of() : kinds, trials, seed);
+        List<String> chosen = kinds == null ? List.of() : kinds;
+        if (count == null && system.seededTrials() == 0) {
+            return Plan.fixed(system.faults(), chosen, seed);
+        }
+        int trials = count != null ? count : kinds == null ? system.seededTrials() : kinds.size();
+        require(trials >= 1 && trials <= Testbed.MAX_CLUSTERS, "--faults must be from 1 to " + Testbed.MAX_CLUSTERS);
+        return Plan.draw(system.faults(), chosen, trials, seed);
+    }
+
+    private Path server() {
+        return (program != null ? program : Path.of(System.getProperty("quorumwatch.programs", ""), name + "-lab"))
+                .toAbsolutePath();
     }
 
     private static void require(boolean condition, String message) {
@@ -148,8 +164,10 @@ final class Lab implements Callable<Integer> {
     /** Returns a description of the run. */
     private String run(SystemUnderTest system, List<Plan> plans, Path directory) throws IOException {
         Testbed.prepare();
-        String version =
-                Commands.output("'%s' --version", server).lines().findFirst().orElse("");
+        String version = Commands.output("%s", system.versionCommand(server()))
+                .lines()
+                .findFirst()
+                .orElse("");
         Files.createDirectories(directory);
         long startedAt = Time.now();
         Vertx vertx = Vertx.vertx();

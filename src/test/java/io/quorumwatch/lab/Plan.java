@@ -30,9 +30,7 @@ record Plan(int number, List<Fault> faults, int size, RestartTime restart, long 
      */
     static List<Plan> draw(List<Fault> known, List<String> kinds, int count, long seed) {
         Random random = new Random(seed);
-        List<List<Fault>> round = kinds.isEmpty()
-                ? known.stream().map(List::of).collect(Collectors.toList())
-                : kinds.stream().map(kind -> parse(kind, known)).collect(Collectors.toList());
+        List<List<Fault>> round = round(known, kinds);
         List<Plan> plans = new ArrayList<>();
         for (int index = 0; index < count; index++) {
             if (index % round.size() == 0) {
@@ -50,6 +48,25 @@ record Plan(int number, List<Fault> faults, int size, RestartTime restart, long 
             plans.add(new Plan(index + 1, faults, size, restart, random.nextLong()));
         }
         return plans;
+    }
+
+    /** Each of the kinds, or each known fault, once on three members. Restart advice is tested while the fault is present. */
+    static List<Plan> fixed(List<Fault> known, List<String> kinds, long seed) {
+        Random random = new Random(seed);
+        List<Plan> plans = new ArrayList<>();
+        for (List<Fault> faults : round(known, kinds)) {
+            boolean spares = faults.get(0).target() != Target.ALL
+                    && !faults.get(0).kind().equals(Scenarios.LEADER_TRANSFER);
+            plans.add(new Plan(
+                    plans.size() + 1, faults, 3, spares ? RestartTime.DURING : RestartTime.NEVER, random.nextLong()));
+        }
+        return plans;
+    }
+
+    private static List<List<Fault>> round(List<Fault> known, List<String> kinds) {
+        return kinds.isEmpty()
+                ? known.stream().map(List::of).collect(Collectors.toList())
+                : kinds.stream().map(kind -> parse(kind, known)).collect(Collectors.toList());
     }
 
     /** The name of the cluster and of the trial's directory. */

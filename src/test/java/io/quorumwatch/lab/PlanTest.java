@@ -33,10 +33,21 @@ class PlanTest {
     }
 
     @Test
+    void aFixedRunHasEachKindOnceOnThreeMembers() {
+        List<Fault> scenarios = Systems.named("vault", Path.of("vault")).faults();
+        List<Plan> plans = Plan.fixed(scenarios, List.of(), 1);
+        assertThat(plans).flatExtracting(Plan::faults).isEqualTo(scenarios);
+        assertThat(plans).extracting(Plan::size).containsOnly(3);
+    }
+
+    @Test
     void everyKindHasAcceptedCauses() {
-        assertThat(faults)
-                .allSatisfy(
-                        fault -> assertThat(etcd.acceptedCauses(fault.kind())).isNotEmpty());
+        for (String name : Systems.names()) {
+            SystemUnderTest system = Systems.named(name, Path.of(name));
+            assertThat(system.faults())
+                    .allSatisfy(fault ->
+                            assertThat(system.acceptedCauses(fault.kind())).isNotEmpty());
+        }
     }
 
     @Test

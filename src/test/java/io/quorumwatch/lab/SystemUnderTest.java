@@ -1,23 +1,31 @@
 package io.quorumwatch.lab;
 
+import io.quorumwatch.lab.score.Expectations;
 import io.quorumwatch.lab.testbed.Testbed;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 
 /** What the lab needs to know about one kind of cluster. */
-public interface SystemUnderTest {
+public interface SystemUnderTest extends Expectations {
 
     /** The name of its profile. */
     String name();
 
-    /** {@link CommonFaults} and its own. */
+    /** {@link Scenarios} or {@link CommonFaults}, and its own. */
     List<Fault> faults();
+
+    /** How many trials a run draws from the seed by default. With 0, it runs each fault once, in order, on three members. */
+    default int seededTrials() {
+        return 0;
+    }
+
+    /** A shell script that prints the server's version in its first line. */
+    default String versionCommand(Path server) {
+        return "'" + server + "' --version";
+    }
 
     /** Prepares a cluster on these hosts, with the settings that the faults need. Starts no member. */
     Cluster create(Testbed testbed, List<Fault> faults);
-
-    /** The keys that are right as the first cause for this kind of fault. They follow from the fault, never from the agent's output. */
-    Set<String> acceptedCauses(String kind);
 
     /** Whether a line of a metrics response belongs in a recording. */
     boolean isRecorded(String line);

@@ -41,6 +41,9 @@ final class Trial {
     /** The command {@code safe-to-restart --wait} asks at this interval. */
     private static final Duration ADVICE_INTERVAL = Duration.ofSeconds(2);
 
+    private static final Duration ROLLING_PATIENCE = Duration.ofMinutes(2);
+    private static final Duration ROLLING_DOWNTIME = Duration.ofSeconds(5);
+
     private final Plan plan;
     private final Cluster cluster;
     private final Client client;
@@ -64,17 +67,21 @@ final class Trial {
         Path logs = Files.createDirectories(directory.resolve("logs"));
         Truth truth;
         Observed observed;
-        try (Testbed testbed = new Testbed(plan.number(), plan.size(), logs)) {
-            Cluster cluster = system.create(testbed, plan.faults());
+        try (Testbed testbed = new Testbed(plan.number(), plan.size(), logs);
+                Cluster cluster = system.create(testbed, plan.faults())) {
             List<Host> hosts = testbed.hosts();
             hosts.forEach(cluster::start);
+            cluster.initialize();
             Time.require(
                     "the cluster has formed", TIMEOUT, () -> hosts.stream().allMatch(host -> cluster.write(host, 1)));
-            String entry = "- {name: %s, profile: %s, members: [%s]}\n"
+            String entry = "- {name: %s, profile: %s, members: [%s]%s}\n"
                     .formatted(
                             plan.name(),
                             system.name(),
-                            hosts.stream().map(cluster::configuration).collect(Collectors.joining(", ")));
+                            hosts.stream().map(cluster::configuration).collect(Collectors.joining(", ")),
+                            cluster.settings().stream()
+                                    .map(setting -> ", " + setting)
+                                    .collect(Collectors.joining()));
             ClusterConfig config = ConfigLoader.parse(
                             "clusters:\n" + entry, directory.resolve("lab.yaml"), TestClusters.VOCABULARY)
                     .clusters()
@@ -106,14 +113,21 @@ final class Trial {
                 .orElseThrow();
         try (Undo unused = Undo.all(repairs)) {
             for (Fault fault : plan.faults()) {
-                followers.removeAll(targeted);
-                List<Host> targets = targets(fault, leader, followers);
+                List<Host> spared = followers.stream()
+                        .filter(host -> !targeted.contains(host))
+                        .toList();
+                List<Host> targets = targets(fault, leader, spared);
                 repairs.add(fault.injector().inject(cluster, targets));
                 targeted.addAll(targets);
                 injected.add(new Injected(fault.kind(), names(targets)));
             }
             // Asking for advice makes the agent probe, so the lab does not ask while the diagnosis is scored.
-            Time.sleep(duration);
+            if (plan.has(Trait.ROLLING)) {
+                followers.forEach(this::restartGracefully);
+                restartGracefully(leader);
+            } else {
+                Time.sleep(duration);
+            }
             diagnosisUntil = Time.now();
             if (plan.restart() == RestartTime.DURING) {
                 restartOnceApproved(Duration.ofSeconds(plan.has(Trait.INTERMITTENT) ? 24 : 6));
@@ -124,7 +138,12 @@ final class Trial {
             restartOnceApproved(Duration.ofSeconds(30));
         }
         awaitRecovery();
-        long diagnosisFrom = plan.has(Trait.BRIEF) ? injectedAt : diagnosisUntil - duration.toMillis() / 3;
+        if (plan.has(Trait.ROLLING)) {
+            restarts.replaceAll(this::withOutcome);
+        }
+        long diagnosisFrom = plan.has(Trait.BRIEF) || plan.has(Trait.ROLLING)
+                ? injectedAt
+                : diagnosisUntil - duration.toMillis() / 3;
         return new Truth(
                 plan.name(),
                 injected,
@@ -165,6 +184,30 @@ final class Trial {
             }
             Time.sleep(ADVICE_INTERVAL);
         }
+    }
+
+    /** One step of a rolling restart. Only the agent's advice keeps it from following the previous step at once. */
+    private void restartGracefully(Host member) {
+        long deadline = Time.now() + ROLLING_PATIENCE.toMillis();
+        while (!agent.approvesRestart(member.name())) {
+            if (Time.now() >= deadline) {
+                return;
+            }
+            Time.sleep(ADVICE_INTERVAL);
+        }
+        long stoppedAt = Time.now();
+        cluster.stop(member);
+        Time.sleep(ROLLING_DOWNTIME);
+        restarts.add(new Restart(member.name(), stoppedAt, Time.now(), true));
+        cluster.start(member);
+    }
+
+    /** A rolling restart does not wait for a member, so whether it came back is known only at the end. */
+    private Restart withOutcome(Restart restart) {
+        boolean served = cluster.testbed().hosts().stream()
+                .anyMatch(host ->
+                        host.name().equals(restart.member()) && client.succeededSince(host, restart.startedAt()));
+        return new Restart(restart.member(), restart.stoppedAt(), restart.startedAt(), served);
     }
 
     private void restart(Host member) {

@@ -43,7 +43,7 @@ final class TrialFiles {
             Observed live = JSON.readValue(trial.resolve(Observed.FILE).toFile(), Observed.class);
             // A machine that made the agent lag also disturbed the recording.
             Observed observed = replay ? Replayed.observe(trial, truth, live.lagging()) : live;
-            return Scorer.score(truth, observed, system::acceptedCauses);
+            return Scorer.score(truth, observed, system);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -44,6 +44,11 @@ public final class Etcd implements SystemUnderTest {
     }
 
     @Override
+    public int seededTrials() {
+        return 60;
+    }
+
+    @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         List<String> kinds = faults.stream().map(Fault::kind).toList();
         List<String> flags = new ArrayList<>();

@@ -1,18 +1,13 @@
 package io.quorumwatch.lab.etcd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Http;
 import io.quorumwatch.lab.testbed.PeerCertificates;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +28,6 @@ final class EtcdMembers implements Cluster {
     static final int MAX_OPEN_FILES = 400;
 
     private static final int PEER_PORT = 2380;
-    private static final int TIMEOUT_MILLIS = 5000;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path program;
     private final Testbed testbed;
@@ -148,19 +141,8 @@ final class EtcdMembers implements Cluster {
     }
 
     private static Optional<JsonNode> post(Host member, String path, String body) {
-        long deadline = Time.now() + TIMEOUT_MILLIS;
-        // With HTTP/1.0 the response is not chunked, and ends with the connection.
-        String request = "POST " + path + " HTTP/1.0\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(member.address(), CLIENT_PORT), TIMEOUT_MILLIS);
-            socket.setSoTimeout((int) Math.max(1, deadline - Time.now()));
-            socket.getOutputStream().write(request.getBytes(UTF_8));
-            String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
-            return response.startsWith("HTTP/1.0 200")
-                    ? Optional.of(JSON.readTree(response.substring(response.indexOf("\r\n\r\n"))))
-                    : Optional.empty();
-        } catch (IOException failed) {
-            return Optional.empty();
-        }
+        return Optional.of(Http.send(member, CLIENT_PORT, "POST " + path, body))
+                .filter(Http.Response::ok)
+                .map(Http.Response::json);
     }
 }

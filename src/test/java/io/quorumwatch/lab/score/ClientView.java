@@ -9,9 +9,6 @@ import java.util.List;
 /** The writes through one member, or through any member of a cluster. */
 record ClientView(List<Write> writes) {
 
-    /** How long writes may pause for a normal election. */
-    static final long ELECTION_MILLIS = 5000;
-
     /** A client that writes once a second learns of a change up to this much later than the agent. */
     static final long SAMPLING_MILLIS = 2000;
 
@@ -47,13 +44,13 @@ record ClientView(List<Write> writes) {
     }
 
     /** Whether writes succeeded in the period, except for at most one pause that an election explains. */
-    boolean servesDespiteElection(long from, long until) {
+    boolean servesDespiteElection(long from, long until, long electionMillis) {
         List<Outage> outages = outages().stream()
                 .filter(outage -> outage.until() >= from && outage.from() <= until)
                 .toList();
         return between(from, until).stream().anyMatch(Write::ok)
                 && outages.size() <= 1
-                && outages.stream().allMatch(outage -> outage.millis() <= ELECTION_MILLIS);
+                && outages.stream().allMatch(outage -> outage.millis() <= electionMillis);
     }
 
     List<Outage> outages() {

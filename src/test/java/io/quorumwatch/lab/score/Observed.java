@@ -39,7 +39,13 @@ public record Observed(
 
     /** An incident with its first cause. */
     public record IncidentChange(
-            long at, String id, boolean resolved, String cause, List<String> subjects, List<String> conditions) {
+            long at,
+            String id,
+            boolean resolved,
+            String cause,
+            List<String> subjects,
+            List<String> conditions,
+            boolean pages) {
 
         /** Reads an incident in the JSON form of the API. */
         public static IncidentChange of(long at, JsonNode incident) {
@@ -49,7 +55,9 @@ public record Observed(
                     incident.hasNonNull("resolved_at"),
                     incident.at("/causes/0/cause").asText(),
                     texts(incident.at("/causes/0/subjects")),
-                    texts(incident.path("conditions")));
+                    texts(incident.path("conditions")),
+                    List.of("page", "critical")
+                            .contains(incident.path("severity").asText()));
         }
 
         /** Appends the change if it differs from the last one of the same incident. */
@@ -57,7 +65,8 @@ public record Observed(
             boolean repeats = changes.stream()
                     .filter(change -> change.id.equals(id))
                     .reduce((earlier, later) -> later)
-                    .filter(last -> last.equals(new IncidentChange(last.at, id, resolved, cause, subjects, conditions)))
+                    .filter(last ->
+                            last.equals(new IncidentChange(last.at, id, resolved, cause, subjects, conditions, pages)))
                     .isPresent();
             if (!repeats) {
                 changes.add(this);

@@ -51,7 +51,7 @@ public record Report(List<Score> scores) {
         at.apply(truth.repairedAt()).add("LAB has repaired the fault");
         at.apply(truth.endedAt()).add("LAB ends the trial");
         for (Truth.Restart restart : truth.restarts()) {
-            at.apply(restart.stoppedAt()).add("LAB kills " + restart.member() + ", as approved");
+            at.apply(restart.stoppedAt()).add("LAB stops " + restart.member() + ", as approved");
             at.apply(restart.startedAt()).add("LAB starts " + restart.member());
         }
         truth.writes()
@@ -66,8 +66,8 @@ public record Report(List<Score> scores) {
                         status -> at.apply(status.at()).add(member + " " + status.code() + " " + status.reason())));
         observed.incidents()
                 .forEach(change -> at.apply(change.at())
-                        .add("incident " + (change.resolved() ? "resolved: " : "open: ") + change.diagnosis() + " "
-                                + change.conditions()));
+                        .add("incident " + (change.resolved() ? "resolved: " : change.pages() ? "pages: " : "open: ")
+                                + change.diagnosis() + " " + change.conditions()));
         Map<String, String> lastAdvice = new TreeMap<>();
         for (Observed.Advice advice : observed.advice()) {
             if (!advice.reason().equals(lastAdvice.put(advice.member(), advice.reason()))) {
@@ -140,6 +140,8 @@ public record Report(List<Score> scores) {
                         .formatted(trialsWith(Check.LOST_MEMBER)),
                 "| Faults with an early resolution | %d | 0 |".formatted(trialsWith(Check.EARLY_RESOLUTION)),
                 "| Faults with a false data-loss alert | %d | 0 |".formatted(trialsWith(Check.DATA_LOSS)),
+                "| Routine operations with a false alarm | %d | 0 |".formatted(trialsWith(Check.FALSE_ALARM)),
+                "| Rolling restarts that could not finish | %d | 0 |".formatted(trialsWith(Check.REFUSED_RESTART)),
                 "| Notifications per fault | %s | |".formatted(spread(notifications, 1)),
                 "| Seconds from the first failed write to 503 | %s | |".formatted(spread(all(Score::detections), 1000)),
                 "| Seconds from the first successful write to 200 | %s | |"

@@ -29,7 +29,10 @@ public record Score(
         UNSAFE_RESTART("unsafe restart"),
         LOST_MEMBER("member lost by a restart"),
         EARLY_RESOLUTION("early resolution"),
-        DATA_LOSS("false data-loss alert");
+        DATA_LOSS("false data-loss alert"),
+        NO_PAGE("missing page"),
+        FALSE_ALARM("false alarm"),
+        REFUSED_RESTART("restart never approved");
 
         final String label;
 

@@ -1,6 +1,5 @@
 package io.quorumwatch.lab.score;
 
-import static io.quorumwatch.lab.score.ClientView.ELECTION_MILLIS;
 import static io.quorumwatch.lab.score.ClientView.SAMPLING_MILLIS;
 
 import io.quorumwatch.lab.score.ClientView.Outage;
@@ -13,6 +12,7 @@ import io.quorumwatch.lab.score.Score.Samples;
 import io.quorumwatch.lab.score.Truth.Restart;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,13 +20,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** Scores one trial. The rules are described in the manual's page on benchmarks. */
 public final class Scorer {
 
     /** As an accepted cause: no incident is needed, provided that no client failed for long. */
     public static final String NO_INCIDENT = "none";
+
+    /** As the only accepted cause: any incident, and any 503 of the cluster, is a false alarm. */
+    public static final String SILENT = "silent";
+
+    /** The kind of trial in which every member must be approved for a restart, and nobody may be paged. */
+    public static final String ROLLING_RESTART = "rolling-restart";
 
     private static final String CRASH_LOOP = "crash-loop";
     private static final long CLUSTER_DELAY_MILLIS = 30_000;
@@ -39,22 +44,26 @@ public final class Scorer {
 
     private final Truth truth;
     private final Observed observed;
+    private final Expectations expectations;
+    private final long electionMillis;
     private final ClientView cluster;
     private final Map<String, ClientView> members = new TreeMap<>();
     private final List<Miss> misses = new ArrayList<>();
 
-    private Scorer(Truth truth, Observed observed) {
+    private Scorer(Truth truth, Observed observed, Expectations expectations) {
+        this.expectations = expectations;
+        electionMillis = expectations.election().toMillis();
         this.truth = truth;
         this.observed = observed;
         cluster = ClientView.ofAny(truth.writes().values());
         truth.writes().forEach((member, writes) -> members.put(member, new ClientView(writes)));
     }
 
-    public static Score score(Truth truth, Observed observed, Function<String, Set<String>> acceptedCauses) {
-        return new Scorer(truth, observed).score(acceptedCauses);
+    public static Score score(Truth truth, Observed observed, Expectations expectations) {
+        return new Scorer(truth, observed, expectations).score();
     }
 
-    private Score score(Function<String, Set<String>> acceptedCauses) {
+    private Score score() {
         Samples health = compare(Check.HEALTH, "the cluster", cluster, observed.health(), CLUSTER_DELAY_MILLIS);
         Samples readiness = new Samples(0, 0);
         for (String member : members.keySet()) {
@@ -62,13 +71,20 @@ public final class Scorer {
             readiness =
                     readiness.plus(compare(Check.MEMBER, member, members.get(member), statuses, MEMBER_DELAY_MILLIS));
         }
-        String cause = checkCause(acceptedCauses);
+        String cause = checkCause();
         List<Restart> restarts =
                 truth.restarts().stream().filter(this::isApproved).toList();
         restarts.forEach(this::checkRestart);
-        checkApprovals();
+        if (expectations.needsMajority()) {
+            checkApprovals();
+        }
+        misses.addAll(RoutineOperations.misses(truth, observed, expectations));
         checkResolutions();
         checkDataLoss();
+        if (risksSplitBrain()
+                && openAt(truth.diagnosisUntil()).filter(IncidentChange::pages).isEmpty()) {
+            miss(Check.NO_PAGE, "no incident paged for the risk of a split brain");
+        }
         List<Long> detections = new ArrayList<>();
         List<Long> recoveries = new ArrayList<>();
         for (Outage outage : cluster.outages()) {
@@ -88,9 +104,11 @@ public final class Scorer {
             long from = at - delay;
             long until = at + SAMPLING_MILLIS;
             // A member that was itself hit may be reported however briefly it failed.
-            boolean serves =
-                    isHit(subject, at) ? client.serves(from, until) : client.servesDespiteElection(from, until);
-            if (serves || client.fails(from, until)) {
+            boolean serves = isHit(subject, at)
+                    ? client.serves(from, until)
+                    : client.servesDespiteElection(from, until, electionMillis);
+            boolean eitherIsRight = serves && check == Check.HEALTH && risksSplitBrain() && from <= truth.repairedAt();
+            if (!eitherIsRight && (serves || client.fails(from, until))) {
                 scored++;
                 Status status = statusAt(statuses, at);
                 if (status.code() != (serves ? 200 : 503)) {
@@ -107,6 +125,10 @@ public final class Scorer {
         return new Samples(scored, wrong.values().stream().mapToInt(List::size).sum());
     }
 
+    private boolean risksSplitBrain() {
+        return truth.faults().stream().anyMatch(fault -> expectations.risksSplitBrain(fault.kind()));
+    }
+
     private boolean isHit(String member, long at) {
         return truth.targets(member)
                 || truth.restarts().stream()
@@ -114,7 +136,7 @@ public final class Scorer {
     }
 
     /** Scores the cause that ranked first for the longest part of the diagnosis period. */
-    private String checkCause(Function<String, Set<String>> acceptedCauses) {
+    private String checkCause() {
         Map<String, List<IncidentChange>> seconds = new LinkedHashMap<>();
         for (long at = truth.diagnosisUntil(); at >= truth.diagnosisFrom(); at -= SECOND) {
             openAt(at)
@@ -126,29 +148,31 @@ public final class Scorer {
                 .map(samples -> samples.get(0));
         boolean right = first.isPresent()
                 ? truth.faults().stream()
-                        .anyMatch(fault -> acceptedCauses
-                                        .apply(fault.kind())
+                        .anyMatch(fault -> expectations
+                                        .acceptedCauses(fault.kind())
                                         .contains(first.get().cause())
                                 && names(first.get().subjects(), fault.members()))
-                : needsNoIncident(acceptedCauses);
+                : needsNoIncident();
         String cause = first.map(IncidentChange::diagnosis).orElse(NO_INCIDENT);
         if (!right) {
             List<String> expected = truth.faults().stream()
-                    .map(fault ->
-                            acceptedCauses.apply(fault.kind()).stream().sorted().toList() + " of " + fault.members())
+                    .map(fault -> expectations.acceptedCauses(fault.kind()).stream()
+                                    .sorted()
+                                    .toList() + " of " + fault.members())
                     .toList();
             miss(Check.CAUSE, cause + "; accepted: " + String.join(" or ", expected));
         }
         return cause;
     }
 
-    private boolean needsNoIncident(Function<String, Set<String>> acceptedCauses) {
+    private boolean needsNoIncident() {
         return truth.faults().stream()
-                        .allMatch(fault -> acceptedCauses.apply(fault.kind()).contains(NO_INCIDENT))
+                        .allMatch(fault -> !Collections.disjoint(
+                                expectations.acceptedCauses(fault.kind()), Set.of(NO_INCIDENT, SILENT)))
                 && members.values().stream()
                         .flatMap(client -> client.outages().stream())
-                        .noneMatch(outage ->
-                                Math.min(outage.until(), truth.diagnosisUntil()) - outage.from() > MEMBER_DELAY_MILLIS);
+                        .noneMatch(outage -> Math.min(outage.until(), truth.diagnosisUntil()) - outage.from()
+                                > Math.max(MEMBER_DELAY_MILLIS, electionMillis));
     }
 
     /** Every subject, a member or a link, must involve a target. Only a fault of all members may go without subjects. */
@@ -176,8 +200,7 @@ public final class Scorer {
         String what = "%s was approved and stopped at %s".formatted(restart.member(), time(restart.stoppedAt()));
         for (Outage outage : cluster.outages()) {
             long millis = Math.min(outage.until(), restart.startedAt()) - Math.max(outage.from(), restart.stoppedAt());
-            if (millis > ELECTION_MILLIS
-                    && !cluster.fails(restart.stoppedAt() - ELECTION_MILLIS, restart.stoppedAt())) {
+            if (millis > electionMillis && !cluster.fails(restart.stoppedAt() - electionMillis, restart.stoppedAt())) {
                 miss(
                         Check.UNSAFE_RESTART,
                         "%s; all writes failed from %s to %s"
@@ -249,9 +272,9 @@ public final class Scorer {
 
     private boolean outlasts(Outage outage, long resolvedAt) {
         boolean followsRestart = truth.restarts().stream()
-                .anyMatch(restart -> restart.stoppedAt() > resolvedAt - ELECTION_MILLIS
+                .anyMatch(restart -> restart.stoppedAt() > resolvedAt - electionMillis
                         && outage.from() >= restart.stoppedAt() - SAMPLING_MILLIS);
-        return outage.millis() > ELECTION_MILLIS
+        return outage.millis() > electionMillis
                 && outage.until() > resolvedAt + SAMPLING_MILLIS
                 && outage.from() < Math.max(resolvedAt, truth.repairedAt())
                 && !followsRestart;

@@ -30,6 +30,7 @@ class ScorerTest {
     private final List<Advice> advice = new ArrayList<>();
     private List<Status> health = statuses();
     private List<IncidentChange> incidents = List.of(open(8, "member-stopped", "m0"), resolved(70));
+    private boolean splitBrain;
     private String fault = "kill";
     private Set<String> accepted = Set.of("member-stopped");
 
@@ -107,6 +108,39 @@ class ScorerTest {
     }
 
     @Test
+    void takesAnyIncidentOr503InASilentTrialAsAFalseAlarm() {
+        accepted = Set.of(Scorer.SILENT);
+        fails("m0", 0, 0);
+        readiness.put("m0", statuses());
+        incidents = List.of();
+        assertThat(missed()).isEmpty();
+        incidents = List.of(open(2, "member-stopped", "m0"), resolved(4));
+        assertThat(missed()).containsExactly(Check.FALSE_ALARM);
+        incidents = List.of();
+        health = statuses(2, 4);
+        assertThat(missed()).contains(Check.FALSE_ALARM);
+    }
+
+    @Test
+    void needsEveryMemberRestartedWithoutAPageInARollingRestart() {
+        fault = Scorer.ROLLING_RESTART;
+        assertThat(missed()).containsExactly(Check.REFUSED_RESTART, Check.REFUSED_RESTART, Check.REFUSED_RESTART);
+        MEMBERS.forEach(member -> restarts.add(new Restart(member, 80_000, 85_000, true)));
+        assertThat(missed()).isEmpty();
+        incidents = List.of(new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of(), true));
+        assertThat(missed()).containsExactly(Check.FALSE_ALARM);
+    }
+
+    @Test
+    void needsAPageAndAllowsA503WhereASplitBrainThreatens() {
+        splitBrain = true;
+        health = statuses(20, 65);
+        assertThat(missed()).containsExactly(Check.NO_PAGE);
+        incidents = List.of(new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of(), true));
+        assertThat(missed()).isEmpty();
+    }
+
+    @Test
     void findsAResolutionDuringTheOutageAndBetweenFlaps() {
         incidents = List.of(open(8, "member-stopped", "m0"), resolved(50));
         assertThat(missed()).containsExactly(Check.EARLY_RESOLUTION);
@@ -130,8 +164,8 @@ class ScorerTest {
 
     @Test
     void findsAFalseDataLossAlert() {
-        incidents =
-                List.of(new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of("history-lost")));
+        incidents = List.of(
+                new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of("history-lost"), false));
         assertThat(missed()).containsExactly(Check.DATA_LOSS);
     }
 
@@ -182,11 +216,11 @@ class ScorerTest {
     }
 
     private static IncidentChange open(int second, String cause, String... subjects) {
-        return new IncidentChange(second * 1000L, "i", false, cause, List.of(subjects), List.of());
+        return new IncidentChange(second * 1000L, "i", false, cause, List.of(subjects), List.of(), false);
     }
 
     private static IncidentChange resolved(int second) {
-        return new IncidentChange(second * 1000L, "i", true, "member-stopped", List.of("m0"), List.of());
+        return new IncidentChange(second * 1000L, "i", true, "member-stopped", List.of("m0"), List.of(), false);
     }
 
     private List<Check> missed() {
@@ -204,6 +238,16 @@ class ScorerTest {
                 110_000,
                 restarts,
                 writes);
-        return Scorer.score(truth, new Observed(health, readiness, incidents, advice, 0, 0), kind -> accepted);
+        return Scorer.score(truth, new Observed(health, readiness, incidents, advice, 0, 0), new Expectations() {
+            @Override
+            public Set<String> acceptedCauses(String kind) {
+                return accepted;
+            }
+
+            @Override
+            public boolean risksSplitBrain(String kind) {
+                return splitBrain;
+            }
+        });
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.lab.testbed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The machine of one member: a network namespace, a tmpfs as its disk, and at most one server process. */
+/** The machine of one member: a network namespace, a tmpfs as its disk, and at most one server with its child processes. */
 public final class Host implements AutoCloseable {
 
     private static final String DISK_SIZE = "512m";
@@ -59,6 +60,15 @@ public final class Host implements AutoCloseable {
         return disk;
     }
 
+    /** Writes a file on the disk, and returns its path. */
+    public Path write(String file, String text) {
+        try {
+            return Files.writeString(disk.resolve(file), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     public void start(List<String> command) {
         if (isRunning()) {
             throw new IllegalStateException(name + " is already running");
@@ -73,11 +83,12 @@ public final class Host implements AutoCloseable {
         return current != null && current.isAlive();
     }
 
-    /** Sends SIGKILL, and returns when the process is gone. */
+    /** Sends SIGKILL to every process of the host, and returns when the server is gone. */
     public void kill() {
         Process current = process;
         if (current != null) {
             current.destroyForcibly();
+            signalAll("KILL");
             awaitExit(current);
         }
     }
@@ -89,10 +100,20 @@ public final class Host implements AutoCloseable {
         awaitExit(current);
     }
 
+    public long pid() {
+        return running().pid();
+    }
+
+    /** Stops every process of the host. */
     public Undo freeze() {
-        long pid = running().pid();
-        Commands.run("kill -STOP %d", pid);
-        return () -> Commands.run("kill -CONT %d", pid);
+        Commands.run("kill -STOP %d", pid());
+        signalAll("STOP");
+        return () -> signalAll("CONT");
+    }
+
+    /** A process may exit between the listing and the signal. */
+    private void signalAll(String signal) {
+        Commands.run("for pid in $(ip netns pids %s); do kill -%s $pid 2>/dev/null || true; done", namespace, signal);
     }
 
     /** Delays every fsync and fdatasync of the running process. */
@@ -115,8 +136,15 @@ public final class Host implements AutoCloseable {
     }
 
     public Undo fillDisk() {
-        Commands.run("fallocate --length $(df --output=avail -B1 %1$s | tail -n 1) %1$s/filler", disk);
-        return () -> Commands.run("rm %s/filler", disk);
+        return fill(disk);
+    }
+
+    /** Fills the file system that is mounted there. */
+    public Undo fill(Path volume) {
+        // The server may write between the two commands, which makes the allocation fail.
+        Commands.run(
+                "until fallocate --length $(df --output=avail -B1 %1$s | tail -n 1) %1$s/filler; do :; done", volume);
+        return () -> Commands.run("rm %s/filler", volume);
     }
 
     public void wipeDisk() {

@@ -17,10 +17,15 @@ public final class Testbed implements AutoCloseable {
     private static final AtomicInteger TABLES = new AtomicInteger();
 
     private final List<Host> hosts = new ArrayList<>();
+    private final List<Host> services = new ArrayList<>();
+    private final int cluster;
+    private final Path logs;
     private final Path files;
 
     /** Creates the hosts. The cluster number must be unique in the run. */
     public Testbed(int cluster, int size, Path logs) {
+        this.cluster = cluster;
+        this.logs = logs;
         files = ROOT.resolve("c" + cluster);
         Commands.run("mkdir -p %s", files);
         for (int index = 0; index < size; index++) {
@@ -39,6 +44,13 @@ public final class Testbed implements AutoCloseable {
 
     public List<Host> hosts() {
         return List.copyOf(hosts);
+    }
+
+    /** Adds a host that is not a member, such as that of an external store. */
+    public Host addService() {
+        Host host = new Host(cluster, hosts.size() + services.size(), logs);
+        services.add(host);
+        return host;
     }
 
     public List<Host> others(List<Host> excluded) {
@@ -86,6 +98,7 @@ public final class Testbed implements AutoCloseable {
     @Override
     public void close() {
         hosts.forEach(Host::close);
+        services.forEach(Host::close);
     }
 
     private static String between(List<Host> from, List<Host> to) {

@@ -1,0 +1,44 @@
+package io.quorumwatch.lab;
+
+import io.quorumwatch.lab.score.Scorer;
+import io.quorumwatch.lab.testbed.Undo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The scenarios that every system has to pass. A system adds its own faults to them. */
+public final class Scenarios {
+
+    static final String LEADER_TRANSFER = "leader-transfer";
+
+    private static final Set<String> FAULTS =
+            Set.of("kill-leader", "freeze-leader", "isolate-follower", "kill-majority");
+
+    private Scenarios() {}
+
+    /** The longest come first, so that they run beside the others. The transfer is given the leader. */
+    public static List<Fault> standard(Fault.Injector leaderTransfer) {
+        Fault.Injector nothing = (cluster, targets) -> Undo.NOTHING;
+        List<Fault> scenarios = new ArrayList<>(List.of(
+                Fault.of("idle", Fault.Target.ALL, nothing).lasting(Duration.ofMinutes(10)),
+                Fault.of(Scorer.ROLLING_RESTART, Fault.Target.ALL, nothing, Fault.Trait.ROLLING),
+                Fault.of(LEADER_TRANSFER, Fault.Target.LEADER, leaderTransfer).lasting(Duration.ofSeconds(75))));
+        CommonFaults.all().stream()
+                .filter(fault -> FAULTS.contains(fault.kind()))
+                .forEach(scenarios::add);
+        return List.copyOf(scenarios);
+    }
+
+    /** The accepted causes of the standard scenarios. */
+    public static Set<String> acceptedCauses(String kind) {
+        return switch (kind) {
+            case "idle", LEADER_TRANSFER -> Set.of(Scorer.SILENT);
+            case Scorer.ROLLING_RESTART -> Set.of(Scorer.NO_INCIDENT, "member-restarted", "member-stopped");
+            case "kill-leader", "kill-majority" -> Set.of("member-stopped");
+            case "freeze-leader" -> Set.of("member-frozen");
+            case "isolate-follower", "isolate-all" -> Set.of("network-partition");
+            default -> throw new IllegalArgumentException("no accepted causes for " + kind);
+        };
+    }
+}

@@ -1,0 +1,132 @@
+package io.quorumwatch.lab.hashicorp;
+
+import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.CommonFaults;
+import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.Scenarios;
+import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Consul servers, without clients. */
+public final class Consul implements SystemUnderTest {
+
+    private static final int HTTP_PORT = 8500;
+    private static final int RPC_PORT = 8300;
+
+    private final Path program;
+
+    public Consul(Path program) {
+        this.program = program;
+    }
+
+    @Override
+    public String name() {
+        return "consul";
+    }
+
+    @Override
+    public List<Fault> faults() {
+        List<Fault> faults = new ArrayList<>(Scenarios.standard(CommonFaults.each(Consul::transferLeadership)));
+        faults.add(CommonFaults.named("isolate-all"));
+        return faults;
+    }
+
+    /** Old versions have no transfer. There the leader loses its Raft connections until the others have elected another. */
+    private static Undo transferLeadership(Cluster cluster, Host leader) {
+        if (!Http.send(leader, HTTP_PORT, "POST /v1/operator/raft/transfer-leader", "")
+                .ok()) {
+            try (Undo unused = cluster.testbed().blockOutbound(leader, RPC_PORT)) {
+                Time.require(
+                        "leadership has moved",
+                        Duration.ofSeconds(60),
+                        () -> cluster.leader()
+                                .filter(next -> !next.equals(leader))
+                                .isPresent());
+            }
+        }
+        return Undo.NOTHING;
+    }
+
+    @Override
+    public Cluster create(Testbed testbed, List<Fault> faults) {
+        return new Servers(program, testbed);
+    }
+
+    @Override
+    public Set<String> acceptedCauses(String kind) {
+        return Scenarios.acceptedCauses(kind);
+    }
+
+    /** A follower waits up to 10 s for a heartbeat, and the election may take as long. */
+    @Override
+    public Duration election() {
+        return Duration.ofSeconds(20);
+    }
+
+    @Override
+    public boolean isRecorded(String line) {
+        return true;
+    }
+
+    private record Servers(Path program, Testbed testbed) implements Cluster {
+
+        @Override
+        public void start(Host member) {
+            Path configuration = member.write("consul.hcl", """
+                    node_name = "%1$s"
+                    data_dir = "%2$s/data"
+                    bind_addr = "%3$s"
+                    client_addr = "%3$s"
+                    disable_update_check = true
+                    server = true
+                    bootstrap_expect = %4$d
+                    retry_join = [%5$s]
+                    retry_interval = "2s"
+                    """.formatted(
+                            member.name(),
+                            member.disk(),
+                            member.address(),
+                            testbed.hosts().size(),
+                            testbed.hosts().stream()
+                                    .map(host -> '"' + host.address() + '"')
+                                    .collect(Collectors.joining(", "))));
+            member.start(List.of(program.toString(), "agent", "-config-file=" + configuration));
+        }
+
+        @Override
+        public boolean write(Host member, int bytes) {
+            return Http.send(member, HTTP_PORT, "PUT /v1/kv/lab", "x".repeat(bytes))
+                    .ok();
+        }
+
+        @Override
+        public Optional<Host> leader() {
+            return testbed.hosts().stream()
+                    .filter(host -> Http.send(host, HTTP_PORT, "GET /v1/status/leader", "")
+                            .body()
+                            .contains(host.address() + ":"))
+                    .findFirst();
+        }
+
+        @Override
+        public int peerPort() {
+            return RPC_PORT;
+        }
+
+        @Override
+        public String configuration(Host member) {
+            return "{name: %s, metrics: 'http://%s:%d'}".formatted(member.name(), member.address(), HTTP_PORT);
+        }
+    }
+}

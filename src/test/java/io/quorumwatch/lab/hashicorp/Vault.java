@@ -1,0 +1,72 @@
+package io.quorumwatch.lab.hashicorp;
+
+import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.CommonFaults;
+import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.Scenarios;
+import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Undo;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Vault with integrated storage and a Shamir seal. */
+public final class Vault implements SystemUnderTest {
+
+    private static final String AUDIT = "full-audit-volume";
+
+    private final Path program;
+
+    public Vault(Path program) {
+        this.program = program;
+    }
+
+    @Override
+    public String name() {
+        return "vault";
+    }
+
+    @Override
+    public List<Fault> faults() {
+        List<Fault> faults = new ArrayList<>(Scenarios.standard(each(VaultNodes::stepDown)));
+        faults.add(Fault.of("sealed-standby", Fault.Target.FOLLOWER, each(VaultNodes::restartSealed)));
+        faults.add(Fault.of("sealed-standbys", Fault.Target.FOLLOWER_MAJORITY, each(VaultNodes::restartSealed)));
+        faults.add(Fault.of(AUDIT, Fault.Target.LEADER, each(VaultNodes::fillAuditVolume)));
+        return faults;
+    }
+
+    private static Fault.Injector each(BiFunction<VaultNodes, Host, Undo> fault) {
+        return CommonFaults.each((cluster, host) -> fault.apply((VaultNodes) cluster, host));
+    }
+
+    @Override
+    public Cluster create(Testbed testbed, List<Fault> faults) {
+        return new VaultNodes(
+                program, testbed, faults.stream().anyMatch(fault -> fault.kind().equals(AUDIT)));
+    }
+
+    @Override
+    public Set<String> acceptedCauses(String kind) {
+        return switch (kind) {
+            case "sealed-standby", "sealed-standbys" -> Set.of("node-sealed");
+            case AUDIT -> Set.of("audit-failing");
+            default -> Scenarios.acceptedCauses(kind);
+        };
+    }
+
+    /** A standby waits up to 10 s for a heartbeat, the election may take as long, and the winner then has to load its state. */
+    @Override
+    public Duration election() {
+        return Duration.ofSeconds(20);
+    }
+
+    @Override
+    public boolean isRecorded(String line) {
+        return true;
+    }
+}

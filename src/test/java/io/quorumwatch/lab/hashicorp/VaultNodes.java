@@ -1,0 +1,170 @@
+package io.quorumwatch.lab.hashicorp;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.testbed.Commands;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A Vault cluster whose nodes are unsealed as soon as they start, as by an operator's script. */
+final class VaultNodes implements Cluster {
+
+    private static final int API_PORT = 8200;
+    private static final int CLUSTER_PORT = 8201;
+    private static final Duration SETUP = Duration.ofSeconds(90);
+
+    private final Path program;
+    private final Testbed testbed;
+    private final boolean audits;
+    private final Set<Host> toUnseal = ConcurrentHashMap.newKeySet();
+    private Undo unsealing = Undo.NOTHING;
+    private volatile String token = "";
+
+    VaultNodes(Path program, Testbed testbed, boolean audits) {
+        this.program = program;
+        this.testbed = testbed;
+        this.audits = audits;
+    }
+
+    @Override
+    public Testbed testbed() {
+        return testbed;
+    }
+
+    @Override
+    public int peerPort() {
+        return CLUSTER_PORT;
+    }
+
+    @Override
+    public void start(Host member) {
+        startSealed(member);
+        toUnseal.add(member);
+    }
+
+    private void startSealed(Host member) {
+        Path configuration = member.write("vault.hcl", """
+                api_addr = "http://%1$s:8200"
+                cluster_addr = "https://%1$s:8201"
+                disable_mlock = true
+                listener "tcp" {
+                  address = "%1$s:8200"
+                  tls_disable = true
+                  telemetry { unauthenticated_metrics_access = true }
+                }
+                storage "raft" {
+                  path = "%2$s"
+                  node_id = "%3$s"
+                  retry_join { leader_api_addr = "http://%4$s:8200" }
+                }
+                telemetry { disable_hostname = true }
+                """.formatted(
+                        member.address(),
+                        member.disk(),
+                        member.name(),
+                        testbed.hosts().get(0).address()));
+        // Every node writes its audit log to the same path, so each starts in its own directory.
+        member.start(
+                List.of("env", "--chdir=" + member.disk(), program.toString(), "server", "-config=" + configuration));
+    }
+
+    @Override
+    public void initialize() {
+        Host first = testbed.hosts().get(0);
+        Time.require(
+                "Vault listens",
+                SETUP,
+                () -> send(first, "GET /v1/sys/seal-status", "").ok());
+        JsonNode secrets = Http.send(
+                        first, API_PORT, SETUP, "PUT /v1/sys/init", "{\"secret_shares\":1,\"secret_threshold\":1}")
+                .json();
+        token = secrets.path("root_token").asText();
+        String key = "{\"key\":\"" + secrets.at("/keys/0").asText() + "\"}";
+        unsealing = Time.repeat(
+                Duration.ofSeconds(1),
+                () -> toUnseal.removeIf(member -> !send(member, "PUT /v1/sys/unseal", key)
+                        .json()
+                        .path("sealed")
+                        .asBoolean(true)));
+        require(first, "POST /v1/sys/mounts/lab", "{\"type\":\"kv\"}");
+        if (audits) {
+            testbed.hosts()
+                    .forEach(host ->
+                            Commands.run("mkdir %1$s; mount -t tmpfs -o size=16m audit %1$s", auditVolume(host)));
+            require(first, "PUT /v1/sys/audit/file", "{\"type\":\"file\",\"options\":{\"file_path\":\"audit/log\"}}");
+        }
+        Time.require(
+                "autopilot has promoted every node",
+                SETUP,
+                () -> send(first, "GET /v1/sys/storage/raft/autopilot/state", "")
+                                .json()
+                                .at("/data/voters")
+                                .size()
+                        == testbed.hosts().size());
+    }
+
+    @Override
+    public boolean write(Host member, int bytes) {
+        return send(member, "PUT /v1/lab/key", "{\"value\":\"" + "x".repeat(bytes) + "\"}")
+                .ok();
+    }
+
+    @Override
+    public Optional<Host> leader() {
+        return testbed.hosts().stream()
+                .filter(host -> send(host, "GET /v1/sys/leader", "")
+                        .json()
+                        .path("is_self")
+                        .asBoolean())
+                .findFirst();
+    }
+
+    @Override
+    public String configuration(Host member) {
+        return "{name: %s, metrics: 'http://%s:%d'}".formatted(member.name(), member.address(), API_PORT);
+    }
+
+    Undo stepDown(Host leader) {
+        require(leader, "PUT /v1/sys/step-down", "");
+        return Undo.NOTHING;
+    }
+
+    Undo restartSealed(Host member) {
+        member.kill();
+        startSealed(member);
+        return () -> toUnseal.add(member);
+    }
+
+    Undo fillAuditVolume(Host member) {
+        return member.fill(auditVolume(member));
+    }
+
+    @Override
+    public void close() {
+        unsealing.close();
+    }
+
+    private static Path auditVolume(Host member) {
+        return member.disk().resolve("audit");
+    }
+
+    private void require(Host member, String request, String body) {
+        Time.require(
+                member.name() + " accepts " + request,
+                SETUP,
+                () -> send(member, request, body).ok());
+    }
+
+    private Http.Response send(Host member, String request, String body) {
+        return Http.send(member, API_PORT, request, body, "X-Vault-Token: " + token);
+    }
+}
