@@ -6,13 +6,16 @@ import io.quorumwatch.lab.etcd.Etcd;
 import io.quorumwatch.lab.score.Report;
 import io.quorumwatch.lab.score.Score;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Scores the current rules on trials that the lab recorded on real etcd. */
+/** Scores the current rules on trials that the lab recorded on real servers. */
 class LabRecordingsTest {
 
     static List<Path> trials() throws IOException {
@@ -25,6 +28,29 @@ class LabRecordingsTest {
         Score score = TrialFiles.score(trial, new Etcd(Path.of("etcd")), true);
         assertThat(score.misses()).as("%s", Report.timeline(score)).isEmpty();
         assertThat(score.health().scored()).isPositive();
+        assertThat(score.members().scored()).isPositive();
+    }
+
+    static List<Arguments> trialsOfOtherSystems() throws IOException {
+        List<Arguments> trials = new ArrayList<>();
+        for (String system : Systems.names()) {
+            Path directory = Path.of("src", "test", "resources", "lab-" + system);
+            if (Files.isDirectory(directory)) {
+                TrialFiles.find(directory).forEach(trial -> trials.add(Arguments.of(system, trial)));
+            }
+        }
+        return trials;
+    }
+
+    /** A trial lists its known misses in {@code misses.txt}, so that a fix shows as well as a regression. */
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("trialsOfOtherSystems")
+    void hasOnlyTheKnownMisses(String system, Path trial) throws IOException {
+        Path known = trial.resolve("misses.txt");
+        Score score = TrialFiles.score(trial, Systems.named(system, Path.of(system)), true);
+        assertThat(score.misses().stream().map(Score.Miss::detail))
+                .as("%s", Report.timeline(score))
+                .containsExactlyElementsOf(Files.exists(known) ? Files.readAllLines(known) : List.of());
         assertThat(score.members().scored()).isPositive();
     }
 

@@ -10,6 +10,8 @@ import io.quorumwatch.lab.testbed.Http;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
+import io.quorumwatch.testing.CanIgnoreReturnValue;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,11 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Consul servers, without clients. */
+/** Consul servers with ACLs and without clients. The agent has only the policy that the manual asks for. */
 public final class Consul implements SystemUnderTest {
 
     private static final int HTTP_PORT = 8500;
     private static final int RPC_PORT = 8300;
+
+    private static final String MANAGEMENT_TOKEN = "00000000-0000-4000-8000-000000000001";
+    private static final String POLICY = "agent_prefix \"\" { policy = \"read\" }\noperator = \"read\"";
 
     private final Path program;
 
@@ -44,8 +49,7 @@ public final class Consul implements SystemUnderTest {
 
     /** Old versions have no transfer. There the leader loses its Raft connections until the others have elected another. */
     private static Undo transferLeadership(Cluster cluster, Host leader) {
-        if (!Http.send(leader, HTTP_PORT, "POST /v1/operator/raft/transfer-leader", "")
-                .ok()) {
+        if (!send(leader, "POST /v1/operator/raft/transfer-leader", "").ok()) {
             try (Undo unused = cluster.testbed().blockOutbound(leader, RPC_PORT)) {
                 Time.require(
                         "leadership has moved",
@@ -79,6 +83,15 @@ public final class Consul implements SystemUnderTest {
         return true;
     }
 
+    @CanIgnoreReturnValue
+    private static Http.Response require(Host member, String request, JsonObject body) {
+        return Http.retry(member.name() + " accepts " + request, () -> send(member, request, body.encode()));
+    }
+
+    private static Http.Response send(Host member, String request, String body) {
+        return Http.send(member, HTTP_PORT, request, body, "X-Consul-Token: " + MANAGEMENT_TOKEN);
+    }
+
     private record Servers(Path program, Testbed testbed) implements Cluster {
 
         @Override
@@ -93,6 +106,14 @@ public final class Consul implements SystemUnderTest {
                     bootstrap_expect = %4$d
                     retry_join = [%5$s]
                     retry_interval = "2s"
+                    acl {
+                      enabled = true
+                      default_policy = "deny"
+                      tokens {
+                        master = "%6$s"
+                        agent = "%6$s"
+                      }
+                    }
                     """.formatted(
                             member.name(),
                             member.disk(),
@@ -100,22 +121,37 @@ public final class Consul implements SystemUnderTest {
                             testbed.hosts().size(),
                             testbed.hosts().stream()
                                     .map(host -> '"' + host.address() + '"')
-                                    .collect(Collectors.joining(", "))));
+                                    .collect(Collectors.joining(", ")),
+                            MANAGEMENT_TOKEN));
             member.start(List.of(program.toString(), "agent", "-config-file=" + configuration));
         }
 
         @Override
+        public void initialize() {
+            Host first = testbed.hosts().get(0);
+            require(first, "PUT /v1/acl/policy", JsonObject.of("Name", "quorumwatch", "Rules", POLICY));
+            Http.Response token = require(
+                    first,
+                    "PUT /v1/acl/token",
+                    JsonObject.of("Policies", List.of(JsonObject.of("Name", "quorumwatch"))));
+            first.write("token", token.json().path("SecretID").asText());
+        }
+
+        @Override
+        public List<String> settings() {
+            return List.of("bearer-token-file: " + testbed.hosts().get(0).disk().resolve("token"));
+        }
+
+        @Override
         public boolean write(Host member, int bytes) {
-            return Http.send(member, HTTP_PORT, "PUT /v1/kv/lab", "x".repeat(bytes))
-                    .ok();
+            return send(member, "PUT /v1/kv/lab", "x".repeat(bytes)).ok();
         }
 
         @Override
         public Optional<Host> leader() {
             return testbed.hosts().stream()
-                    .filter(host -> Http.send(host, HTTP_PORT, "GET /v1/status/leader", "")
-                            .body()
-                            .contains(host.address() + ":"))
+                    .filter(host ->
+                            send(host, "GET /v1/status/leader", "").body().contains(host.address() + ":"))
                     .findFirst();
         }
 

@@ -10,6 +10,8 @@ import io.quorumwatch.lab.testbed.Http;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
+import io.quorumwatch.testing.CanIgnoreReturnValue;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,11 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Nomad servers, without clients. */
+/** Nomad servers with ACLs and without clients. The agent has only the policy that the manual asks for. */
 public final class Nomad implements SystemUnderTest {
 
     private static final int HTTP_PORT = 4646;
     private static final int RPC_PORT = 4647;
+
+    private static final String MANAGEMENT_TOKEN = "00000000-0000-4000-8000-000000000001";
+    private static final String POLICY = "agent { policy = \"read\" }\noperator { policy = \"read\" }";
 
     private final Path program;
 
@@ -48,7 +53,7 @@ public final class Nomad implements SystemUnderTest {
         Time.require(
                 "leadership has moved",
                 Duration.ofSeconds(30),
-                () -> Http.send(leader, HTTP_PORT, request, "").ok());
+                () -> send(leader, request, "").ok());
         return Undo.NOTHING;
     }
 
@@ -65,6 +70,15 @@ public final class Nomad implements SystemUnderTest {
     @Override
     public boolean isRecorded(String line) {
         return true;
+    }
+
+    @CanIgnoreReturnValue
+    private static Http.Response require(Host member, String request, JsonObject body) {
+        return Http.retry(member.name() + " accepts " + request, () -> send(member, request, body.encode()));
+    }
+
+    private static Http.Response send(Host member, String request, String body) {
+        return Http.send(member, HTTP_PORT, request, body, "X-Nomad-Token: " + MANAGEMENT_TOKEN);
     }
 
     private record Servers(Path program, Testbed testbed) implements Cluster {
@@ -84,6 +98,7 @@ public final class Nomad implements SystemUnderTest {
                         retry_interval = "2s"
                       }
                     }
+                    acl { enabled = true }
                     consul {
                       auto_advertise = false
                       server_auto_join = false
@@ -100,19 +115,33 @@ public final class Nomad implements SystemUnderTest {
             member.start(List.of(program.toString(), "agent", "-config=" + configuration));
         }
 
+        @Override
+        public void initialize() {
+            Host first = testbed.hosts().get(0);
+            require(first, "POST /v1/acl/bootstrap", JsonObject.of("BootstrapSecret", MANAGEMENT_TOKEN));
+            require(first, "POST /v1/acl/policy/quorumwatch", JsonObject.of("Name", "quorumwatch", "Rules", POLICY));
+            Http.Response token = require(
+                    first, "POST /v1/acl/token", JsonObject.of("Type", "client", "Policies", List.of("quorumwatch")));
+            first.write("token", token.json().path("SecretID").asText());
+        }
+
+        @Override
+        public List<String> settings() {
+            return List.of("bearer-token-file: " + testbed.hosts().get(0).disk().resolve("token"));
+        }
+
         /** Nomad skips the Raft log if a variable keeps its value. */
         @Override
         public boolean write(Host member, int bytes) {
             String body = "{\"Items\":{\"value\":\"%s%d\"}}".formatted("x".repeat(bytes), System.nanoTime());
-            return Http.send(member, HTTP_PORT, "PUT /v1/var/lab", body).ok();
+            return send(member, "PUT /v1/var/lab", body).ok();
         }
 
         @Override
         public Optional<Host> leader() {
             return testbed.hosts().stream()
-                    .filter(host -> Http.send(host, HTTP_PORT, "GET /v1/status/leader", "")
-                            .body()
-                            .contains(host.address() + ":"))
+                    .filter(host ->
+                            send(host, "GET /v1/status/leader", "").body().contains(host.address() + ":"))
                     .findFirst();
         }
 

@@ -158,10 +158,7 @@ final class VaultNodes implements Cluster {
     }
 
     private void require(Host member, String request, String body) {
-        Time.require(
-                member.name() + " accepts " + request,
-                SETUP,
-                () -> send(member, request, body).ok());
+        Http.retry(member.name() + " accepts " + request, () -> send(member, request, body));
     }
 
     private Http.Response send(Host member, String request, String body) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.lab.testbed;
 
+import io.quorumwatch.testing.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -61,6 +62,7 @@ public final class Host implements AutoCloseable {
     }
 
     /** Writes a file on the disk, and returns its path. */
+    @CanIgnoreReturnValue
     public Path write(String file, String text) {
         try {
             return Files.writeString(disk.resolve(file), text);

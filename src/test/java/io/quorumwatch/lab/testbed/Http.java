@@ -2,11 +2,14 @@ package io.quorumwatch.lab.testbed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.testing.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,6 +40,18 @@ public final class Http {
     }
 
     private Http() {}
+
+    /** Repeats a request of the lab's setup until it succeeds. */
+    @CanIgnoreReturnValue
+    public static Response retry(String what, Supplier<Response> request) {
+        AtomicReference<Response> last = new AtomicReference<>(new Response(0, ""));
+        if (!Time.await(
+                Duration.ofSeconds(90),
+                () -> last.updateAndGet(previous -> request.get()).ok())) {
+            throw new IllegalStateException("timed out waiting until " + what + ": " + last.get());
+        }
+        return last.get();
+    }
 
     /** The request is a method and a path, such as {@code GET /health}. Each header is a whole line. */
     public static Response send(Host host, int port, String request, String body, String... headers) {

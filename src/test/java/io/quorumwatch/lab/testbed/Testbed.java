@@ -35,7 +35,7 @@ public final class Testbed implements AutoCloseable {
 
     /** Makes the lab's namespace a router. Refuses to run anywhere else, because it would change the machine's network. */
     public static void prepare() {
-        if (ProcessHandle.current().pid() != 1
+        if (ProcessHandle.current().parent().filter(parent -> parent.pid() == 1).isEmpty()
                 || !Commands.output("ip -o address").isBlank()) {
             throw new IllegalStateException("the lab needs namespaces of its own; start it with scripts/benchmark");
         }
