@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,34 @@ class ZksyncProgressTest {
                         .evidence()
                         .toString())
                 .contains(evidence);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"batch_status_updater", "batch_transaction_fetcher"})
+    void theCheckerMustReachTheCommittedBatchAndNoFurther(String reporter) {
+        blocksPerPoll = 0;
+        LongFunction<JsonObject> committed = batch -> externalAt(block)
+                .put("consistency_checker", component("ready", Map.of("last_checked_batch", 1000L)))
+                .put(reporter, component("ready", Map.of("last_committed_l1_batch", batch)));
+
+        watchFor(400, "ready", () -> committed.apply(1000));
+        assertThat(watch.fired()).isEmpty();
+
+        watchFor(400, "ready", () -> committed.apply(1010));
+        assertOnly("component-stalled", "consistency_checker");
+    }
+
+    @Test
+    void thePrunerMayWaitWhileTheTreeRecovers() {
+        watchFor(
+                400,
+                "affected",
+                () -> externalWith("tree_pruner", "affected")
+                        .put("tree", component("affected", Map.of("recovered_chunk_count", block))));
+        assertThat(watch.fired()).isEmpty();
+
+        watchFor(200, "affected", () -> externalWith("tree_pruner", "affected"));
+        assertOnly("component-affected", "tree_pruner");
     }
 
     @ParameterizedTest

@@ -38,7 +38,7 @@ final class CursorHistory {
         if (health.isRecovering()) {
             return positions;
         }
-        double committed = health.detail("batch_status_updater", "last_committed_l1_batch");
+        double committed = health.committedBatch();
         double openBatch = Double.isNaN(health.openBatch()) ? committed + 1 : health.openBatch();
         double tree = health.detail(NodeHealth.TREE, "next_l1_batch_number");
         record Cursor(String component, String name, double target) {}

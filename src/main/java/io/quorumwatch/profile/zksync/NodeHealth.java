@@ -91,6 +91,18 @@ record NodeHealth(String status, Map<String, String> components, Map<String, Map
         return detail(STATE_KEEPER, "l1_batch");
     }
 
+    /** The latest batch that is committed to L1. Core 29 renamed the component that reports it. */
+    double committedBatch() {
+        String detail = "last_committed_l1_batch";
+        return detailsOf("batch_transaction_fetcher").getOrDefault(detail, detail("batch_status_updater", detail));
+    }
+
+    /** Whether the component is the tree's pruner and cannot start, because the tree is still recovering. */
+    boolean isWaitingForTree(String component) {
+        return component.equals("tree_pruner")
+                && !components.getOrDefault(TREE, READY).equals(READY);
+    }
+
     /** The components for the API and metrics; those that are not ready are the last to be cut off. */
     Map<String, DetailBoard.NodeComponent> export() {
         Map<String, DetailBoard.NodeComponent> exported = new TreeMap<>();

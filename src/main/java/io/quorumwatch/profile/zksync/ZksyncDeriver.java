@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.Deriver;
+import io.quorumwatch.profile.reading.Deriver.Derivation;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
 import io.quorumwatch.source.health.HealthParser;
@@ -140,7 +141,9 @@ public final class ZksyncDeriver implements Deriver {
         boolean gapUnknown = Double.isNaN(health.detail(NodeHealth.SYNC, "main_node_block") - health.block());
         return (health.isAffected(NodeHealth.SYNC) && gapUnknown && !health.isRecovering())
                 || health.components().keySet().stream()
-                        .anyMatch(name -> health.isAffected(name) && !CATCHING_UP.contains(name));
+                        .anyMatch(name -> health.isAffected(name)
+                                && !CATCHING_UP.contains(name)
+                                && !health.isWaitingForTree(name));
     }
 
     /** The highest block that any node reports, because a frozen node does not notice new blocks. */
