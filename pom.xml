@@ -58,6 +58,9 @@
     <skipTests>${maven.test.skip}</skipTests>
     <skipITs>${skipTests}</skipITs>
     <test.java>${java.home}</test.java>
+    <!-- In runs of a few minutes, the optimizing compiler costs more CPU than it saves. -->
+    <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
+    <lint.skip>${maven.test.skip}</lint.skip>
   </properties>
 
   <dependencyManagement>
@@ -400,8 +403,7 @@
           <jvm>${test.java}/bin/java</jvm>
           <!-- Three test classes side by side, each in a process of its own: many wait for the network rather than compute. -->
           <forkCount>3</forkCount>
-          <!-- A run of two minutes does not earn back what the better compiler costs it. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <argLine>${test.options}</argLine>
           <systemPropertyVariables>
             <java.io.tmpdir>${project.build.directory}/tmp</java.io.tmpdir>
           </systemPropertyVariables>
@@ -417,8 +419,10 @@
           <jvm>${test.java}/bin/java</jvm>
           <!-- The longest one, that of etcd, must not come last. -->
           <runOrder>alphabetical</runOrder>
-          <forkCount>3</forkCount>
+          <forkCount>4</forkCount>
+          <argLine>${test.options}</argLine>
           <systemPropertyVariables>
+            <quorumwatch.java-options>-XX:TieredStopAtLevel=1</quorumwatch.java-options>
             <quorumwatch.jar>${project.build.directory}/quorumwatch.jar</quorumwatch.jar>
             <quorumwatch.version>${project.version}</quorumwatch.version>
           </systemPropertyVariables>
@@ -566,7 +570,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${maven.test.skip}</skip>
+                  <skip>${lint.skip}</skip>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
                   <arguments>
@@ -734,7 +738,7 @@
                   <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
                   <settingsFile>src/it/settings.xml</settingsFile>
                   <streamLogsOnFailures>true</streamLogsOnFailures>
-                  <mavenOpts>-XX:TieredStopAtLevel=1</mavenOpts>
+                  <mavenOpts>${test.options}</mavenOpts>
                   <goals>
                     <goal>compile</goal>
                   </goals>

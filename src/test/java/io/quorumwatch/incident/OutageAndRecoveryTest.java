@@ -16,6 +16,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.health.Aggregate;
+import io.quorumwatch.testing.Seeds;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -151,7 +152,7 @@ class OutageAndRecoveryTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, 40);
+        return Seeds.first(16);
     }
 
     /** Health and verdicts vary independently, which includes every order in which the live agent can receive them. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.notify.RandomHistory.Sabotage;
+import io.quorumwatch.testing.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The promises of the manual's alerting page, over seeded histories. {@code -Dquorumwatch.seeds=N} runs more of them. */
 class NotificationPropertyTest {
 
-    private static final int SEEDS = Integer.getInteger("quorumwatch.seeds", 16);
+    private static final int SEEDS = Seeds.count(16);
 
     private static Map<String, Integer> run(Sabotage sabotage) throws InvalidConfigException {
         Map<String, Integer> checked = new TreeMap<>();

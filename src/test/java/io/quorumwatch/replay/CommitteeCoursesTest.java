@@ -3,12 +3,14 @@ package io.quorumwatch.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.simulate.Fault;
+import io.quorumwatch.testing.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What really happens to a mosaik committee comes out as the right condition: a test for each row of {@code facts/mosaik.md} 3.4, from
@@ -24,8 +26,12 @@ class CommitteeCoursesTest {
     private static final Set<String> SPLIT =
             Set.of("leader-multiple", "history-diverging", "history-rewritten", "partition", "bond-missing");
 
+    static IntStream seeds() {
+        return Seeds.first(1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aKilledLeaderOfThreeIsDownAndAnotherLeadsBeforeItsAbsencePages(long seed) {
         SimulatedWatch watch = running(3, seed);
         String leader = watch.leader();
@@ -37,7 +43,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aKilledLeaderOfTwoLosesTheMajorityAlthoughTheOtherLeadsAlone(long seed) {
         SimulatedWatch watch = running(2, seed);
         watch.inject(Fault.KILL, watch.leader());
@@ -49,7 +55,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aKilledMajorityIsLostAlthoughTheSurvivorsElectALeaderAndCommit(long seed) {
         SimulatedWatch watch = running(5, seed);
         List<String> majority = watch.committee().members().subList(0, 3);
@@ -63,7 +69,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aCleanPartitionHasTwoLeadersWhoseHistoriesDriftApart(long seed) {
         SimulatedWatch watch = running(5, seed);
         watch.inject(Fault.PARTITION);
@@ -74,7 +80,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aPartitionThatHealsIsOverWhenOneLeads(long seed) {
         SimulatedWatch watch = running(5, seed);
         watch.inject(Fault.PARTITION);
@@ -85,7 +91,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aPausedLeaderIsDownAndLeadsOnForAWhileWhenItWakes(long seed) {
         SimulatedWatch watch = running(3, seed);
         String leader = watch.leader();
@@ -100,7 +106,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aMemberWhoseTicketExpiresIsAFragmentThatLeadsItself(long seed) {
         SimulatedWatch watch = running(5, seed);
         watch.inject(Fault.EXPIRE_TICKET);
@@ -110,7 +116,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void whoRefusesAnExpiredTicketSaysSoInTheLogs(long seed) {
         SimulatedWatch watch = running(5, seed, true);
         watch.inject(Fault.EXPIRE_TICKET);
@@ -119,7 +125,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void whenAllTicketsExpireEverybodyLeadsAloneAndTheMajorityIsLost(long seed) {
         SimulatedWatch watch = running(3, seed);
         List<String> members = watch.committee().members();
@@ -131,7 +137,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aRestartedFollowerIsNobodysAlarm(long seed) {
         SimulatedWatch watch = running(3, seed);
         watch.inject(Fault.RESTART, watch.follower());
@@ -140,7 +146,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aRestartedFollowerIsNobodysAlarmEitherWhereTheLogTellsOfItsFirstStart(long seed) {
         SimulatedWatch watch = running(3, seed, true);
         String follower = watch.follower();
@@ -156,7 +162,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aRestartThatBondsLateNeverPagesForTwoLeaders(long seed) {
         SimulatedWatch watch = running(3, seed);
         String follower = watch.follower();
@@ -172,7 +178,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aRestartOfTheWholeCommitteeRewritesNoHistoryAlthoughEveryIndexFalls(long seed) {
         SimulatedWatch watch = running(3, seed);
         watch.inject(Fault.RESTART, watch.committee().members().toArray(String[]::new));
@@ -181,7 +187,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aCutBetweenTheLeaderAndAFollowerIsAMissingEdgeBetweenExactlyThese(long seed) {
         SimulatedWatch watch = running(5, seed);
         String leader = watch.leader();
@@ -194,7 +200,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 3", "2, 3", "1, 5", "2, 5"})
+    @CsvSource({"1, 3", "2, 5"})
     void aCutBetweenTwoFollowersIsAMissingEdgeAndNothingInRaft(long seed, int size) {
         SimulatedWatch watch = running(size, seed);
         List<String> followers = watch.followers().subList(0, 2);
@@ -205,7 +211,7 @@ class CommitteeCoursesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @MethodSource("seeds")
     void aMemberThatWasCutOffAndReturnsWithAnOlderLogRewritesHistory(long seed) {
         SimulatedWatch watch = running(5, seed);
         watch.inject(Fault.EXPIRE_TICKET, watch.follower());

@@ -12,6 +12,7 @@ import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.judge.EvaluationOracle;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.etcd.DataLossPromiseTest;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,8 +96,12 @@ class IncidentPromisesTest {
                     .hear(state);
             checkRestarts();
         });
+        Set<String> fired = new HashSet<>();
         replay.play(recording, message -> {
             pinned.add(message);
+            if (message instanceof Verdict verdict && verdict.firing()) {
+                fired.add(verdict.condition());
+            }
             if (message instanceof Verdict verdict && clusters.containsKey(verdict.watched())) {
                 checkRestarts();
                 clusters.get(verdict.watched()).hear(verdict);
@@ -108,6 +113,7 @@ class IncidentPromisesTest {
         });
         checkRestarts();
         assertThat(scraped).isNotEmpty();
+        DataLossPromiseTest.checkRecording(recording, fired);
         pinned.verify(recording);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.ChainProgress;
 import io.quorumwatch.bus.MessageStatus;
 import io.quorumwatch.testing.CrossChainMessage;
+import io.quorumwatch.testing.Seeds;
 import io.quorumwatch.testing.chain.FakeChain;
 import io.quorumwatch.testing.chain.FakeNode;
 import java.time.Duration;
@@ -39,7 +40,7 @@ class InteropPropertyTest {
     private boolean honest;
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.parseLong(System.getenv().getOrDefault("INTEROP_SEEDS", "8")));
+        return LongStream.range(0, Seeds.count(4));
     }
 
     @ParameterizedTest

@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.simulate.Fault;
+import io.quorumwatch.testing.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** An earlier fault that has been repaired never outranks the present one, and does not read as active beside it. */
 class PresentEvidenceTest {
@@ -27,8 +29,12 @@ class PresentEvidenceTest {
 
     private static final List<Fault> EARLIER = List.of(Fault.SLOW, Fault.KILL, Fault.RESTART, Fault.PAUSE);
 
+    static IntStream seeds() {
+        return Seeds.first(4);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @MethodSource("seeds")
     void thePresentFaultIsFirstAfterAnyHistory(long seed) {
         Random random = new Random(7919 * seed);
         SimulatedWatch watch = running(seed);

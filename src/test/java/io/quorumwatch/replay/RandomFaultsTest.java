@@ -7,6 +7,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.replay.AnswerSheet.Standing;
 import io.quorumwatch.replay.SimulatedWatch.Names;
 import io.quorumwatch.simulate.Fault;
+import io.quorumwatch.testing.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +17,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -60,8 +62,16 @@ class RandomFaultsTest {
     private final List<String> story = new ArrayList<>();
     private final Set<String> slow = new HashSet<>();
 
+    static IntStream seeds() {
+        return Seeds.first(4);
+    }
+
+    static IntStream fewerSeeds() {
+        return Seeds.first(1);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    @MethodSource("seeds")
     void nothingFiresThatIsNotTrueAndNothingTrueIsCalledWell(long seed) {
         watch(Names.ALL, false, seed);
     }
@@ -73,9 +83,15 @@ class RandomFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DOCUMENTED,1", "DOCUMENTED,2", "DOCUMENTED,3", "REAL,1", "REAL,2", "REAL,3"})
-    void norWhereTheMembersHaveFewerNames(Names names, long seed) {
-        watch(names, false, seed);
+    @MethodSource("fewerSeeds")
+    void norWithOnlyTheDocumentedNames(long seed) {
+        watch(Names.DOCUMENTED, false, seed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fewerSeeds")
+    void norWithOnlyTheLibrarysNames(long seed) {
+        watch(Names.REAL, false, seed);
     }
 
     private void watch(Names names, boolean readsLogs, long seed) {

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -38,12 +39,20 @@ public record Replayed(
     /** A time after the end of any recording. */
     public static final double END = 1e6;
 
+    private static final Path RESOURCES = Path.of("src/test/resources");
+    private static final Map<Path, Replayed> REPLAYED = new ConcurrentHashMap<>();
+
     /** Replays a directory below {@code src/test/resources}, such as {@code findings/etcd/defrag}. */
     public static Replayed of(String resource) {
-        return of(Path.of("src/test/resources", resource));
+        return of(RESOURCES.resolve(resource));
     }
 
+    /** A committed recording is replayed once for all tests of a process. */
     public static Replayed of(Path directory) {
+        return directory.startsWith(RESOURCES) ? REPLAYED.computeIfAbsent(directory, Replayed::play) : play(directory);
+    }
+
+    private static Replayed play(Path directory) {
         return of(directory, TestClusters.loadAll(directory.resolve(RecordingFiles.CONFIG)));
     }
 
@@ -66,7 +75,11 @@ public record Replayed(
             throw new UncheckedIOException(e);
         }
         return new Replayed(
-                health.get(0).at(), only(messages, Verdict.class), only(messages, Incident.class), health, advice);
+                health.get(0).at(),
+                only(messages, Verdict.class),
+                only(messages, Incident.class),
+                List.copyOf(health),
+                List.copyOf(advice));
     }
 
     public Replayed cluster(String name) {

@@ -3,15 +3,14 @@ package io.quorumwatch.profile.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.replay.Replayed;
 import io.quorumwatch.testing.Looks;
+import io.quorumwatch.testing.Seeds;
 import io.quorumwatch.testing.TestClusters;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No fsync, however slow, makes a data-loss condition fire, and real losses still do. */
-class DataLossPromiseTest {
+public class DataLossPromiseTest {
 
     private static final List<String> DATA_LOSS =
             List.of("history-rewritten", "history-diverging", "history-lost", "revision-diverged");
@@ -29,7 +28,7 @@ class DataLossPromiseTest {
 
     /** 98 and 118 have rare cases: batches that are half applied several times in a row, and two leaders that take turns. */
     static IntStream seeds() {
-        return IntStream.concat(IntStream.of(98, 118), IntStream.range(0, Integer.getInteger("quorumwatch.seeds", 12)));
+        return IntStream.concat(IntStream.of(98, 118), IntStream.range(0, Seeds.count(12)));
     }
 
     @ParameterizedTest
@@ -62,24 +61,15 @@ class DataLossPromiseTest {
         assertThat(evaluation.everFired()).noneMatch(fired -> DATA_LOSS.contains(fired.split(" ", 2)[0]));
     }
 
-    static List<Path> recordings() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("src/test/resources"))) {
-            return files.filter(file -> file.endsWith("pages.jsonl.gz")
-                            && file.getParent().getParent().endsWith("etcd"))
-                    .map(Path::getParent)
-                    .filter(directory -> Files.exists(directory.resolve("quorumwatch.yaml")))
-                    .sorted()
-                    .toList();
+    /** Checks the conditions that fired in a recording. {@code IncidentPromisesTest} calls this, so that each is replayed once. */
+    public static void checkRecording(Path recording, Set<String> fired) {
+        if (recording.getParent().endsWith("etcd")) {
+            assertThat(fired.stream().filter(DATA_LOSS::contains))
+                    .as("data loss in %s", recording)
+                    .containsExactlyElementsOf(Stream.ofNullable(
+                                    REAL_LOSSES.get(recording.getFileName().toString()))
+                            .toList());
         }
-    }
-
-    @ParameterizedTest
-    @MethodSource("recordings")
-    void recordingsShowDataLossOnlyWhereThereWasOne(Path recording) {
-        assertThat(Replayed.of(recording).fired().stream().filter(DATA_LOSS::contains))
-                .containsExactlyElementsOf(Stream.ofNullable(
-                                REAL_LOSSES.get(recording.getFileName().toString()))
-                        .toList());
     }
 
     @Test

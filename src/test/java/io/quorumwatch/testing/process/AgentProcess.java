@@ -19,6 +19,9 @@ public final class AgentProcess implements AutoCloseable {
     /** In the JSON form of the log and in its text form. */
     private static final Pattern LISTEN = Pattern.compile("listen\"?[:=]\"([^\"]+)\"");
 
+    /** The build sets options that save CPU in short runs. Benchmarks do not, and measure the agent as users run it. */
+    private static final String JAVA_OPTIONS = System.getProperty("quorumwatch.java-options", "");
+
     private final WorkDirectory files;
     private final ChildProcess process;
     private final HttpProbe http;
@@ -60,7 +63,7 @@ public final class AgentProcess implements AutoCloseable {
         command.addAll(arguments);
         Map<String, String> environment = Map.of(
                 "QUORUMWATCH_JAR", Programs.jar().toString(),
-                "QUORUMWATCH_JAVA_OPTIONS", javaOptions,
+                "QUORUMWATCH_JAVA_OPTIONS", JAVA_OPTIONS + " " + javaOptions,
                 "JAVA_HOME", System.getProperty("java.home"));
         return ChildProcess.start("quorumwatch " + arguments.get(0), directory, environment, command);
     }

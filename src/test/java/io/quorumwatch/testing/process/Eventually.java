@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class Eventually {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+
+    /** After this many attempts only every fifth is made, because long waits would otherwise keep the other process busy. */
+    private static final int QUICK_ATTEMPTS = 60;
 
     private Eventually() {}
 
@@ -47,9 +51,15 @@ public final class Eventually {
             thread.setDaemon(true);
             return thread;
         });
+        AtomicInteger ticks = new AtomicInteger();
+        Runnable attempt = () -> {
+            int tick = ticks.getAndIncrement();
+            if (tick < QUICK_ATTEMPTS || tick % 5 == 0) {
+                tryOnce(look, found, last);
+            }
+        };
         try {
-            var looks = looking.scheduleWithFixedDelay(
-                    () -> tryOnce(look, found, last), 0, BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
+            var looks = looking.scheduleWithFixedDelay(attempt, 0, BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
             try {
                 return found.get(within.toMillis(), TimeUnit.MILLISECONDS);
             } finally {
