@@ -27,10 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 150)
 class StartVertxTest {
 
-    /**
-     * Begun a few at a time, they take two and a half seconds at least. The first of them is looked at after a fifth of one, and for
-     * another one everything goes on while probes learn of the end.
-     */
+    /** They start in batches, which takes over a second, and longer on a busy host. The first is scraped within 200 ms. */
     private static final int CLUSTERS = 800;
 
     @TempDir
@@ -49,7 +46,12 @@ class StartVertxTest {
         MessageConsumer<MemberReading> looks = vertx.eventBus()
                 .localConsumer(Addresses.reading("kv-0"), message -> firstLook.tryComplete(message.body()));
         looks.completion().await(Waiting.SECONDS, TimeUnit.SECONDS);
-        Agent agent = new Agent(whole.config(clusters), VertxMetrics.newRegistry());
+        // With an HTTP server the agent waits a second before it stops, in which the start could finish.
+        AgentConfig config = whole.config(clusters);
+        Agent agent = new Agent(
+                new AgentConfig(
+                        config.agent(), AgentConfig.HttpSettings.DISABLED, config.notification(), config.clusters()),
+                VertxMetrics.newRegistry());
         int before = vertx.deploymentIDs().size();
 
         Future<String> started = vertx.deployVerticle(agent);

@@ -212,7 +212,10 @@ class MemberDiscoveryVertxTest implements DiscoveryListener {
     @Test
     void aReloadThatChangesSomethingElseKeepsWhatWasFound() throws Exception {
         names.knows(NAME, SRV, srv(1, 2379, "one.internal"));
-        assertThat(watch(config(cluster("kv", List.of(), NAME)))).isNotNull();
+        // The first query can time out on a busy host.
+        if (names(watch(config(cluster("kv", List.of(), NAME)))).isEmpty()) {
+            assertThat(nextNames()).containsExactly("one.internal:2379");
+        }
         names.isSilent(true);
 
         AgentConfig reloaded = watch(config(cluster("kv", List.of(), NAME, TestClusters.member("m0", "voter"))));
