@@ -78,7 +78,8 @@ final class ClusterScraper extends VerticleBase {
     private Future<?> startScraping() {
         Connector connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
         IntakePools.Kind pages = IntakePools.Kind.of(outlet.reader());
-        MemberClient.Factory clients = MemberClient.factory(connector, pools.join(pages), clock);
+        ScrapeClient.Factory clients = new ScrapeClient.Factory(
+                cluster.name(), outlet.reader(), connector, pools.join(pages), settings, clock);
         Timers timers = Timers.of(vertx);
         MemberProber.Settings probes =
                 MemberProber.Settings.of(cluster, outlet.reader().probes(), connector, vertx, () -> cluster.members());
@@ -138,7 +139,6 @@ final class ClusterScraper extends VerticleBase {
                 Target target = Target.of(member.metrics(), member.access());
                 Inquiry inquiry = outlet.reader().inquiry(member);
                 members.add(new WatchedMember(
-                        cluster.name(),
                         member,
                         target,
                         follower == null || inquiry == null ? inquiry : follower.add(member, target, inquiry),
@@ -160,6 +160,7 @@ final class ClusterScraper extends VerticleBase {
         stopping.deadline().cancel();
         members.forEach(WatchedMember::stop);
         pools.leave(stopping.pages());
+        stopping.shared().clients().close();
         Future<Void> closed = stopping.connector().close();
         return follower == null ? closed : Future.join(closed, follower.stop(checkpoints));
     }

@@ -65,6 +65,7 @@ final class Connector {
     private final Requests requests;
     private final Duration timeout;
     private final ScrapeSettings settings;
+    private final String accept;
 
     /**
      * @param timeout the deadline of a look; no attempt to connect goes on for longer
@@ -72,6 +73,7 @@ final class Connector {
     Connector(Vertx vertx, Duration timeout, ScrapeSettings settings) {
         this.timeout = timeout;
         this.settings = settings;
+        this.accept = ACCEPT;
         this.access = new AccessFiles(vertx.fileSystem(), timeout);
         this.client = vertx.createHttpClient(
                 new HttpClientOptions()
@@ -84,6 +86,21 @@ final class Connector {
                 new PoolOptions().setCleanerPeriod(NEVER_CLEANS));
         this.requests = new Requests(client, access);
         this.addresses = new MemberAddresses(vertx, client);
+    }
+
+    private Connector(Connector shared, String accept) {
+        this.timeout = shared.timeout;
+        this.settings = shared.settings;
+        this.accept = accept;
+        this.access = shared.access;
+        this.client = shared.client;
+        this.requests = shared.requests;
+        this.addresses = shared.addresses;
+    }
+
+    /** A view whose requests accept JSON. It is closed with this connector. */
+    Connector acceptingJson() {
+        return new Connector(this, JSON);
     }
 
     /** Connects; fails with what {@link LookError#whileConnecting} knows. */
@@ -120,7 +137,7 @@ final class Connector {
 
     private RequestOptions defaults() {
         MultiMap headers = HttpHeaders.headers()
-                .set(HttpHeaders.ACCEPT, ACCEPT)
+                .set(HttpHeaders.ACCEPT, accept)
                 .set(HttpHeaders.ACCEPT_ENCODING, settings.gzip() ? "gzip" : "identity")
                 .set(HttpHeaders.USER_AGENT, settings.userAgent())
                 .set("X-Prometheus-Scrape-Timeout-Seconds", Double.toString(timeout.toMillis() / 1000.0));

@@ -5,6 +5,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param extra whether the look was asked out of turn: after an unexpected close, a changed probe result or a refresh request
  * @param body the page as it was written; null when there is none, and where nobody keeps pages ({@link ScrapeSettings#keptBytes})
  * @param probe the latest completed probe of the member; null before the first
+ * @param responses the latest response to each of the profile's JSON requests, by name; empty when the scrape failed
  */
 public record Look(
         String watched,
@@ -31,7 +33,27 @@ public record Look(
         Page page,
         boolean extra,
         @Nullable ByteBuffer body,
-        @Nullable ProbeResult probe) {
+        @Nullable ProbeResult probe,
+        Map<String, JsonResponse> responses) {
+
+    public Look {
+        responses = Map.copyOf(responses);
+    }
+
+    /** A scrape without JSON requests. */
+    public Look(
+            String watched,
+            MemberConfig member,
+            Instant askedAt,
+            Instant answeredAt,
+            @Nullable ScrapeFailure failure,
+            @Nullable String error,
+            Page page,
+            boolean extra,
+            @Nullable ByteBuffer body,
+            @Nullable ProbeResult probe) {
+        this(watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, Map.of());
+    }
 
     /** A scrape without a probe. */
     public Look(
@@ -61,6 +83,11 @@ public record Look(
 
     /** A copy that carries the given probe. */
     public Look withProbe(@Nullable ProbeResult latest) {
-        return new Look(watched, member, askedAt, answeredAt, failure, error, page, extra, body, latest);
+        return new Look(watched, member, askedAt, answeredAt, failure, error, page, extra, body, latest, responses);
+    }
+
+    /** A copy that carries the given responses. */
+    public Look withResponses(Map<String, JsonResponse> others) {
+        return new Look(watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, others);
     }
 }

@@ -120,6 +120,11 @@ final class LookProgress {
         mayTryAgain = false;
     }
 
+    /** The status ruled the body out. Unlike {@link #answered}, this leaves the retry. */
+    void refused(int status) {
+        this.status = status;
+    }
+
     boolean isAnswered() {
         return status != 0;
     }

@@ -44,6 +44,11 @@ public interface LookReader {
         return null;
     }
 
+    /** The JSON requests to send with the scrapes. */
+    default RequestPlan requests() {
+        return RequestPlan.NONE;
+    }
+
     /** How the members are probed beside the scrape. */
     default ProbePlan probes() {
         return ProbePlan.CONNECTION_ONLY;

@@ -212,6 +212,7 @@ final class MemberClient {
     private void answered(Connector.Opened opened, LookProgress asking, int request, HttpClientResponse response) {
         ScrapeFailure refusal = intakes.refusal(response.statusCode());
         if (refusal != null) {
+            asking.refused(response.statusCode());
             if (inquiry != null) {
                 inquiry.refused(response.statusCode(), response.getHeader("Retry-After"));
             }

@@ -47,6 +47,19 @@ public enum PageFormat implements Word {
         public @Nullable ScrapeFailure refusal(int status) {
             return status == 400 || status == 413 || status == 500 ? null : super.refusal(status);
         }
+    },
+    /** There is no metrics endpoint: the profile reads only its JSON requests, each of which has its own accepted statuses. */
+    NONE("JSON response") {
+        @Override
+        public Supplier<PageParser> parsers(Set<String> wanted, ExpositionLimits limits) {
+            return DiscardingParser::new;
+        }
+
+        @Override
+        public @Nullable ScrapeFailure refusal(int status) {
+            ScrapeFailure failure = super.refusal(status);
+            return failure == ScrapeFailure.BAD_STATUS ? null : failure;
+        }
     };
 
     private final String name;

@@ -2,7 +2,6 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Looks at every member of some clusters exactly once, the way {@link MemberScraper} would: the same connections, caps and words for
@@ -98,7 +96,7 @@ public final class SingleLooks extends VerticleBase {
         private final ClusterConfig cluster;
         private final Connector connector;
         private final IntakePool intakes;
-        private final MemberClient.Factory clients;
+        private final ScrapeClient.Factory clients;
         private final LookReader reader;
 
         Shared(ClusterConfig cluster) {
@@ -106,27 +104,26 @@ public final class SingleLooks extends VerticleBase {
             connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
             reader = readers.apply(cluster);
             intakes = new IntakePool(reader.format(), reader.wantedFamilies(), settings);
-            clients = MemberClient.factory(connector, intakes, clock);
+            clients = new ScrapeClient.Factory(cluster.name(), reader, connector, intakes, settings, clock);
         }
 
         Future<Void> close() {
             intakes.close();
+            clients.close();
             return connector.close();
         }
     }
 
     /** One member, looked at once. */
-    private final class Single implements MemberClient.Listener {
+    private final class Single implements ScrapeClient.Listener {
 
         private final Shared parts;
-        private final MemberConfig member;
-        private final MemberClient client;
+        private final ScrapeClient client;
         private final Alarm deadline;
 
         Single(Shared parts, MemberConfig member, Target target) {
             this.parts = parts;
-            this.member = member;
-            client = parts.clients.client(target, parts.reader.inquiry(member), this);
+            client = parts.clients.client(member, target, parts.reader.inquiry(member), this);
             deadline = new Alarm(Timers.of(vertx), clock, this::expire);
         }
 
@@ -141,18 +138,15 @@ public final class SingleLooks extends VerticleBase {
 
         void begin() {
             deadline.setIn(parts.cluster.scrapeTimeout());
-            client.look(parts.cluster.scrapeTimeout(), false);
+            client.scrape(parts.cluster.scrapeTimeout(), false);
         }
 
         @Override
-        public void ended(LookProgress look, @Nullable LookError error, Page page) {
+        public void scraped(Look scrape, long bytes, Duration took) {
             deadline.cancel();
             client.stop();
             running--;
-            observer.looked(
-                    look.look(parts.cluster.name(), member, clock.wall(), error, page),
-                    look.arrivedBytes(),
-                    look.took(clock.nanos()));
+            observer.looked(scrape, bytes, took);
             goOn();
         }
 

@@ -3,7 +3,6 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.vertx.core.Future;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * One member of a scraped cluster: its client, what its closes mean, and how many extra looks it may still get. A look that was cut
  * off counts as a close too: the process may have died in the middle of it.
  */
-final class WatchedMember implements MemberClient.Listener {
+final class WatchedMember implements ScrapeClient.Listener {
 
     /** Up to this poll interval, a changed probe result waits for the next tick. */
     private static final Duration SHORT_POLL = Duration.ofSeconds(2);
@@ -24,9 +23,8 @@ final class WatchedMember implements MemberClient.Listener {
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
     private final MemberConfig member;
-    private final String watched;
     private final Duration timeout;
-    private final MemberClient client;
+    private final ScrapeClient client;
     private final ConnectionHabit habit = new ConnectionHabit();
     private final ExtraLooks extraLooks = new ExtraLooks();
     private final DroppedLinesLogger droppedLines = new DroppedLinesLogger();
@@ -55,14 +53,13 @@ final class WatchedMember implements MemberClient.Listener {
      * @param onScrape called when a scrape has started between ticks, so that its deadline is enforced
      */
     record Shared(
-            MemberClient.Factory clients,
+            ScrapeClient.Factory clients,
             MemberProber.Settings probes,
             Duration pollEvery,
             Consumer<WatchedMember> onClose,
             Runnable onScrape) {}
 
     WatchedMember(
-            String watched,
             MemberConfig member,
             Target target,
             @Nullable Inquiry inquiry,
@@ -70,13 +67,12 @@ final class WatchedMember implements MemberClient.Listener {
             Shared shared,
             AgentClock clock,
             ReadingOutlet outlet) {
-        this.watched = watched;
         this.member = member;
         this.timeout = timeout;
         this.clock = clock;
         this.outlet = outlet;
         this.shared = shared;
-        this.client = shared.clients().client(target, inquiry, this);
+        this.client = shared.clients().client(member, target, inquiry, this);
         this.prober =
                 new MemberProber(shared.probes(), target, clock, this::onProbeChanged, outlet.observer()::backlog);
         this.retry = new Alarm(shared.probes().timers(), clock, this::startRequested);
@@ -86,7 +82,7 @@ final class WatchedMember implements MemberClient.Listener {
         return member;
     }
 
-    MemberClient client() {
+    ScrapeClient client() {
         return client;
     }
 
@@ -154,7 +150,7 @@ final class WatchedMember implements MemberClient.Listener {
             requested = null;
             retry.cancel();
             probeAtStart = prober.latest();
-            client.look(timeout, extra);
+            client.scrape(timeout, extra);
         }
     }
 
@@ -172,15 +168,15 @@ final class WatchedMember implements MemberClient.Listener {
     }
 
     @Override
-    public void ended(LookProgress progress, @Nullable LookError error, Page page) {
-        Look look = progress.look(watched, member, clock.wall(), error, page).withProbe(probeAtStart);
+    public void scraped(Look scrape, long bytes, Duration took) {
+        Look look = scrape.withProbe(probeAtStart);
         droppedLines.onScrape(look, clock.nanos());
-        MemberReading reading = outlet.pass(look, progress.arrivedBytes(), progress.took(clock.nanos()));
+        MemberReading reading = outlet.pass(look, bytes, took);
         latest = reading;
         prober.onScrape(look.failure(), reading.restarted());
         complete(running);
         habit.looked(look.failure(), reading.restarted());
-        if (look.failure() == ScrapeFailure.CLOSED && !progress.extra()) {
+        if (look.failure() == ScrapeFailure.CLOSED && !look.extra()) {
             closedUnexpectedly();
         }
     }

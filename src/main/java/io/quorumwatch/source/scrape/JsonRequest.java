@@ -1,0 +1,32 @@
+package io.quorumwatch.source.scrape;
+
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A read-only request that a profile sends to each member. It goes to the host of the member's URL, with the member's credentials.
+ *
+ * @param name identifies the response in signals and recordings
+ * @param path path and query
+ * @param port 0 for the port of the member's URL
+ * @param body the JSON body of a {@code POST} request; null for {@code GET}
+ * @param statuses the HTTP statuses whose responses are read
+ * @param every null if the request is part of every scrape, which fails with it. Otherwise it is repeated this often in the background,
+ *     where it can neither delay nor fail a scrape
+ */
+public record JsonRequest(
+        String name,
+        String path,
+        int port,
+        @Nullable String body,
+        Set<Integer> statuses,
+        @Nullable Duration every) {
+
+    /** The size limit of a response. */
+    public static final int MAX_BODY_BYTES = 256 * 1024;
+
+    public JsonRequest {
+        statuses = Set.copyOf(statuses);
+    }
+}

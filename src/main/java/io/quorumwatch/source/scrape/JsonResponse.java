@@ -1,0 +1,54 @@
+package io.quorumwatch.source.scrape;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
+import io.quorumwatch.bus.ScrapeFailure;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of a {@link JsonRequest}.
+ *
+ * @param status the HTTP status; 0 if there was no response
+ * @param json a missing node if the request failed or the body is not JSON
+ * @param failure why the response cannot be read; null if it can
+ */
+public record JsonResponse(
+        int status, JsonNode json, @Nullable ScrapeFailure failure) {
+
+    private static final int MAX_DEPTH = 100;
+
+    private static final ObjectReader READER = new ObjectMapper(JsonFactory.builder()
+                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(MAX_DEPTH)
+                            .build())
+                    .build())
+            .reader()
+            .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    /** A response with an accepted status. Its body may be empty or text, since a profile may read the status alone. */
+    public static JsonResponse of(int status, ByteBuffer body) {
+        try {
+            return new JsonResponse(status, READER.readTree(new ByteBufferBackedInputStream(body.duplicate())), null);
+        } catch (IOException notJson) {
+            return new JsonResponse(status, MissingNode.getInstance(), null);
+        }
+    }
+
+    public static JsonResponse failed(int status, ScrapeFailure failure) {
+        return new JsonResponse(status, MissingNode.getInstance(), failure);
+    }
+
+    /** Why the request failed, for people; null if it did not. */
+    public @Nullable String problem() {
+        return failure == null ? null : status == 0 || status == 200 ? failure.word() : "status " + status;
+    }
+}

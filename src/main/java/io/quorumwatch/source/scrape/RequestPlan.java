@@ -1,0 +1,48 @@
+package io.quorumwatch.source.scrape;
+
+import java.util.List;
+
+/**
+ * The JSON requests of a profile.
+ *
+ * @param defaultPath the path that a member's URL has unless it is configured; what precedes it in a URL is a reverse proxy's prefix
+ */
+public record RequestPlan(List<JsonRequest> requests, String defaultPath) {
+
+    public static final RequestPlan NONE = new RequestPlan(List.of(), "/");
+
+    public RequestPlan {
+        requests = List.copyOf(requests);
+    }
+
+    /**
+     * Where a member's request goes. The prefix and the query parameters that were added to the member's URL are kept, because a proxy may
+     * route or authorize by them.
+     */
+    Target target(Target member, JsonRequest request, boolean hasMetrics) {
+        String[] url = member.path().split("\\?", 2);
+        String[] usual = defaultPath.split("\\?", 2);
+        String prefix = url[0].endsWith(usual[0])
+                ? url[0].substring(0, url[0].length() - usual[0].length())
+                : hasMetrics ? "" : url[0].replaceFirst("/$", "");
+        StringBuilder path = new StringBuilder(prefix).append(request.path());
+        for (String parameter : parameters(url)) {
+            if (!parameters(usual).contains(parameter)) {
+                path.append(path.indexOf("?") < 0 ? '?' : '&').append(parameter);
+            }
+        }
+        boolean samePort = request.port() == 0 || request.port() == member.port();
+        return new Target(
+                member.host(),
+                samePort ? member.port() : request.port(),
+                member.tls(),
+                path.toString(),
+                samePort ? member.authority() : member.authority().replaceFirst(":\\d+$", "") + ":" + request.port(),
+                member.verifiedName(),
+                member.access());
+    }
+
+    private static List<String> parameters(String[] pathAndQuery) {
+        return pathAndQuery.length < 2 ? List.of() : List.of(pathAndQuery[1].split("&"));
+    }
+}

@@ -1,0 +1,274 @@
+package io.quorumwatch.source.scrape;
+
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.time.AgentClock;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Scrapes one member: its metrics and the profile's JSON requests, concurrently and each on its own connection. A scrape ends exactly once,
+ * when all of its requests have ended. Used from one event loop only.
+ */
+final class ScrapeClient {
+
+    interface Listener {
+
+        /** A scrape has ended, and the client is free for the next one. */
+        void scraped(Look scrape, long bytes, Duration took);
+
+        /** The member closed an idle connection without announcing it. */
+        void closedUnexpectedly();
+    }
+
+    /** Creates the clients of one cluster. */
+    static final class Factory {
+
+        private final String cluster;
+        private final boolean hasMetrics;
+        private final RequestPlan plan;
+        private final AgentClock clock;
+        private final MemberClient.Factory metrics;
+        private final MemberClient.Factory json;
+        private final IntakePool jsonIntakes;
+
+        Factory(
+                String cluster,
+                LookReader reader,
+                Connector connector,
+                IntakePool intakes,
+                ScrapeSettings settings,
+                AgentClock clock) {
+            this.cluster = cluster;
+            this.clock = clock;
+            hasMetrics = reader.format() != PageFormat.NONE;
+            plan = reader.requests();
+            int limit = JsonRequest.MAX_BODY_BYTES;
+            jsonIntakes = new IntakePool(
+                    PageFormat.NONE,
+                    Set.of(),
+                    new ScrapeSettings(limit, settings.limits(), false, settings.userAgent(), limit));
+            metrics = MemberClient.factory(connector, intakes, clock);
+            json = MemberClient.factory(connector.acceptingJson(), jsonIntakes, clock);
+        }
+
+        ScrapeClient client(MemberConfig member, Target target, @Nullable Inquiry inquiry, Listener listener) {
+            return new ScrapeClient(this, member, target, inquiry, listener);
+        }
+
+        void close() {
+            jsonIntakes.close();
+        }
+    }
+
+    private static final ByteBuffer NO_METRICS = ByteBuffer.allocate(0).asReadOnlyBuffer();
+
+    private final Factory shared;
+    private final MemberConfig member;
+    private final Listener listener;
+
+    /** The first one decides whether the member is reachable. */
+    private final List<Exchange> exchanges = new ArrayList<>(1);
+
+    private int awaited;
+    private long startedNanos;
+    private long bytes;
+
+    private ScrapeClient(
+            Factory shared, MemberConfig member, Target target, @Nullable Inquiry inquiry, Listener listener) {
+        this.shared = shared;
+        this.member = member;
+        this.listener = listener;
+        if (shared.hasMetrics) {
+            exchanges.add(new Exchange(null, shared.metrics, target, inquiry, false));
+        }
+        for (JsonRequest request : shared.plan.requests()) {
+            Target to = shared.plan.target(target, request, shared.hasMetrics);
+            Inquiry post = request.body() == null ? null : response -> response == null ? request.body() : null;
+            exchanges.add(new Exchange(request, shared.json, to, post, to.port() != target.port()));
+        }
+    }
+
+    /** Starts a scrape, unless one is running. The first one also waits for the background requests, so that its reading is complete. */
+    void scrape(Duration timeout, boolean extra) {
+        if (awaited > 0) {
+            return;
+        }
+        startedNanos = shared.clock.nanos();
+        bytes = 0;
+        // A request can end before the next one starts, so all are counted first.
+        for (Exchange exchange : exchanges) {
+            exchange.isAwaited = exchange.every() == null || !exchange.everSent;
+            awaited += exchange.isAwaited ? 1 : 0;
+        }
+        for (Exchange exchange : exchanges) {
+            exchange.send(timeout, extra);
+        }
+    }
+
+    /** The time until the running scrape's next deadline, zero or less if that has passed; null if no scrape is running. */
+    @Nullable
+    Duration timeLeft() {
+        Duration least = null;
+        for (Exchange exchange : exchanges) {
+            Duration left = exchange.isAwaited ? exchange.client.timeLeft() : null;
+            least = left != null && (least == null || left.compareTo(least) < 0) ? left : least;
+        }
+        return least;
+    }
+
+    /** Ends the requests whose deadline has passed. */
+    void expire() {
+        exchanges.forEach(Exchange::expire);
+    }
+
+    /** Closes the connections. The listener is not called again. */
+    void stop() {
+        exchanges.forEach(exchange -> exchange.client.stop());
+    }
+
+    private void finish() {
+        Look result = exchanges.size() == 1 && shared.hasMetrics ? exchanges.get(0).result : combine();
+        for (Exchange exchange : exchanges) {
+            exchange.result = null;
+        }
+        listener.scraped(Objects.requireNonNull(result), bytes, Duration.ofNanos(shared.clock.nanos() - startedNanos));
+    }
+
+    private Look combine() {
+        Look first = Objects.requireNonNull(exchanges.get(0).result);
+        Map<String, JsonResponse> responses = new HashMap<>();
+        for (Exchange exchange : exchanges) {
+            Look result = exchange.every() == null ? exchange.result : null;
+            if (result != null && result.failure() != null) {
+                // The next process must not be read through the responses of this one.
+                exchanges.forEach(each -> each.response = null);
+                return exchange.failure(result);
+            }
+            if (exchange.request != null && exchange.response != null) {
+                responses.put(exchange.request.name(), exchange.response);
+            }
+        }
+        return new Look(
+                shared.cluster,
+                member,
+                first.askedAt(),
+                shared.clock.wall(),
+                null,
+                null,
+                first.page(),
+                first.extra(),
+                shared.hasMetrics ? first.body() : NO_METRICS,
+                null,
+                responses);
+    }
+
+    /** One request of the scrape, and its connection. */
+    private final class Exchange implements MemberClient.Listener {
+
+        /** Null for the metrics. */
+        private final @Nullable JsonRequest request;
+
+        private final MemberClient client;
+        private final boolean otherPort;
+        private boolean isAwaited;
+        private boolean everSent;
+        private long sentNanos;
+        private @Nullable Look result;
+        private @Nullable JsonResponse response;
+
+        Exchange(
+                @Nullable JsonRequest request,
+                MemberClient.Factory clients,
+                Target target,
+                @Nullable Inquiry inquiry,
+                boolean otherPort) {
+            this.request = request;
+            this.otherPort = otherPort;
+            client = clients.client(target, inquiry, this);
+        }
+
+        @Nullable
+        Duration every() {
+            return request == null ? null : request.every();
+        }
+
+        /** A background request is started, and its deadline enforced, by the scrapes. */
+        void send(Duration timeout, boolean extra) {
+            Duration every = isAwaited ? null : every();
+            if (every != null) {
+                expire();
+                // Scrapes do not start at exact intervals.
+                boolean due = response == null || startedNanos - sentNanos >= every.toNanos() * 9 / 10;
+                if (!due || client.timeLeft() != null) {
+                    return;
+                }
+            }
+            everSent = true;
+            sentNanos = startedNanos;
+            client.look(every == null || every.compareTo(timeout) < 0 ? timeout : every, extra);
+        }
+
+        void expire() {
+            Duration left = client.timeLeft();
+            if (left != null && left.compareTo(Duration.ZERO) <= 0) {
+                client.expire();
+            }
+        }
+
+        @Override
+        public void ended(LookProgress progress, @Nullable LookError error, Page page) {
+            LookError problem = error;
+            if (problem == null && request != null && !request.statuses().contains(progress.status())) {
+                problem = new LookError(ScrapeFailure.BAD_STATUS, "status " + progress.status());
+            }
+            Look ended = progress.look(shared.cluster, member, shared.clock.wall(), problem, page);
+            if (request != null) {
+                response = problem == null
+                        ? JsonResponse.of(progress.status(), Objects.requireNonNullElse(ended.body(), NO_METRICS))
+                        : JsonResponse.failed(progress.status(), problem.reason());
+            }
+            if (isAwaited) {
+                isAwaited = false;
+                result = ended;
+                bytes += progress.arrivedBytes();
+                if (--awaited == 0) {
+                    finish();
+                }
+            }
+        }
+
+        /** A second port that refuses connections does not prove that the process is gone. */
+        Look failure(Look failed) {
+            if (request == null || this == exchanges.get(0)) {
+                return failed;
+            }
+            ScrapeFailure failure = Objects.requireNonNull(failed.failure());
+            return new Look(
+                    shared.cluster,
+                    member,
+                    failed.askedAt(),
+                    shared.clock.wall(),
+                    otherPort && failure.provesProcessGone() ? ScrapeFailure.UNREACHABLE : failure,
+                    "request " + request.name() + ": " + Objects.requireNonNullElse(failed.error(), failure.word()),
+                    Page.EMPTY,
+                    failed.extra(),
+                    null);
+        }
+
+        @Override
+        public void closedUnexpectedly() {
+            if (this == exchanges.get(0)) {
+                listener.closedUnexpectedly();
+            }
+        }
+    }
+}
