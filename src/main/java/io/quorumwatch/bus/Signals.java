@@ -17,6 +17,9 @@ public final class Signals {
     /** No signal at all. */
     public static final Signals NONE = new Builder().build();
 
+    /** The named signal with the entries that a member certainly lacks. It is derived where no current commit index shows the lag. */
+    public static final String PROVEN_LAG = "proven-lag";
+
     private final double[] values;
     private final Map<String, Double> named;
 

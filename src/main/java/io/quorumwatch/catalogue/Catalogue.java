@@ -35,7 +35,8 @@ public final class Catalogue {
             Map<String, List<String>> metrics,
             List<String> javaRules,
             List<ProfileNode> runbook,
-            @Nullable String verboseLogs) {
+            @Nullable String verboseLogs,
+            Topology topology) {
 
         static final Traits NONE = new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null);
 
@@ -44,6 +45,17 @@ public final class Catalogue {
             metrics = Map.copyOf(metrics);
             javaRules = List.copyOf(javaRules);
             runbook = List.copyOf(runbook);
+        }
+
+        /** The traits of a mesh. */
+        public Traits(
+                Terminology terminology,
+                Set<String> capabilities,
+                Map<String, List<String>> metrics,
+                List<String> javaRules,
+                List<ProfileNode> runbook,
+                @Nullable String verboseLogs) {
+            this(terminology, capabilities, metrics, javaRules, runbook, verboseLogs, Topology.MESH);
         }
     }
 
@@ -148,6 +160,10 @@ public final class Catalogue {
         return overrides.keySet().stream()
                 .filter(key -> !entries.containsKey(key) && Limit.ofKey(key) == null)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    public Topology topology() {
+        return traits.topology();
     }
 
     /** Whether the profile, or one that it extends, lists the capability. */

@@ -30,6 +30,12 @@ public enum Condition implements ConditionSpec {
             seconds(60),
             "more than one {term:member} reports being the {term:leader}",
             "Split-brain"),
+    SPLIT_BRAIN_RISK(
+            Concern.LEADER,
+            AT_ONCE,
+            AT_ONCE,
+            "a former {term:leader} is unreachable and may still accept writes",
+            "Split-brain"),
     LEADER_CHURN(Concern.LEADER, AT_ONCE, null, "the {term:leader} changes too often", "Split-brain"),
     ELECTION_FRUITLESS(Concern.LEADER, AT_ONCE, null, "elections keep failing", "No leader"),
     ELECTOR_ABSENT(Concern.LEADER, null, seconds(60), "there is no Elector, so failover is not possible", "Elector"),
@@ -349,6 +355,7 @@ public enum Condition implements ConditionSpec {
     private boolean isParticular() {
         return switch (this) {
             case HISTORY_LOST,
+                    SPLIT_BRAIN_RISK,
                     CORRUPTION_ALARM,
                     REVISION_DIVERGED,
                     APPLY_STALLED,
@@ -429,6 +436,7 @@ public enum Condition implements ConditionSpec {
                     QUORUM_LOST,
                     QUORUM_MARGIN,
                     LEADER_ABSENT,
+                    SPLIT_BRAIN_RISK,
                     ELECTOR_ABSENT,
                     NO_SERVING_MEMBER,
                     BOND_MISSING,

@@ -39,6 +39,9 @@ public final class Explanation {
             case ELECTOR_ABSENT ->
                 "No {term:member} is the Elector. The current {term:leader} keeps serving, but it cannot be "
                         + "replaced if it fails, and no {term:member} can join.";
+            case SPLIT_BRAIN_RISK ->
+                "Another {term:member} has taken over from a {term:leader} that was not seen to step down, and nothing stops both "
+                        + "from accepting writes. It pages if the former one does not respond, and warns if its port refuses connections.";
             case ELECTOR_MULTIPLE ->
                 "Two or more {term:members} report being the Elector, and each may choose a different "
                         + "{term:leader}.";

@@ -15,6 +15,7 @@ public final class SignalNeeds {
                 Signal.LEADS,
                 Condition.LEADER_ABSENT,
                 Condition.LEADER_MULTIPLE,
+                Condition.SPLIT_BRAIN_RISK,
                 Condition.LEADER_CHURN,
                 Condition.HISTORY_DIVERGING,
                 Condition.HISTORY_REWRITTEN,

@@ -3,7 +3,6 @@ package io.quorumwatch.judge;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
-import io.quorumwatch.catalogue.ClusterTerms;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.MemberView.Sight;
 import io.quorumwatch.state.ClusterState;
@@ -146,7 +145,8 @@ public final class ClusterView {
 
     /** Whether those of whom this is so have a majority of the votes. */
     public boolean isMajority(Predicate<MemberView> which) {
-        return count(member -> !member.learns() && which.test(member)) >= ClusterTerms.majorityOf(votes());
+        return count(member -> !member.learns() && which.test(member))
+                >= state.membership().majority();
     }
 
     /** How many votes there are. Where the operator has said their number, learners may be left out of it already. */

@@ -36,6 +36,10 @@ final class BuiltInProfiles {
     static final Set<String> NAMES = Collections.unmodifiableSortedSet(
             new TreeSet<>(Set.of("etcd", "interop", "mosaik", "netsy", "zipnet", "zksync")));
 
+    /** The names that a user's profile cannot take. It replaces any other built-in profile, whose name was free in earlier releases. */
+    static final Set<String> RESERVED =
+            Set.of("base", "raft", "etcd", "interop", "mosaik", "netsy", "zipnet", "zksync");
+
     /** The profiles that can only be extended. */
     static final Set<String> BASES = Set.of("base", "raft");
 

@@ -27,7 +27,8 @@ record LoadedProfile(List<UserProfile.File> files, Profile profile) implements U
         Map<String, UserProfile.File> sources = new HashMap<>();
         for (UserProfile.File file : files) {
             ProfileLayer layer = layer(file);
-            if (!names.add(layer.name())) {
+            names.add(layer.name());
+            if (BuiltInProfiles.RESERVED.contains(layer.name()) || layers.containsKey(layer.name())) {
                 throw layer.root()
                         .get("name")
                         .invalid(

@@ -118,7 +118,9 @@ public final class Profiles {
         Deriver deriver =
                 derivers == null ? Deriver.NONE : derivers.forCluster().apply(profile, cluster, anothersInstance);
         // A custom profile may read the metrics of any system.
-        boolean checked = BuiltInProfiles.NAMES.contains(profile.name()) && profile.format() == PageFormat.EXPOSITION;
+        boolean checked = BuiltInProfiles.NAMES.contains(profile.name())
+                && cluster.userProfile() == null
+                && profile.format() == PageFormat.EXPOSITION;
         return new ClusterReader(
                 profile, cluster, deriver, families(profile), checked ? BuiltInProfiles.SIGNATURES : List.of());
     }

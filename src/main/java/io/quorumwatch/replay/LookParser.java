@@ -78,7 +78,8 @@ final class LookParser {
                 node.path("error").isTextual() ? 0 : node.path("status").asInt(),
                 node.path("body").asText(""),
                 node.path("extra").asBoolean(),
-                ProbeJson.read(node));
+                ProbeJson.read(node),
+                ResponsesJson.read(node));
     }
 
     private static boolean isTime(JsonNode at) {

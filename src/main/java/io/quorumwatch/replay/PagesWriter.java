@@ -51,6 +51,7 @@ final class PagesWriter implements Closeable {
         if (look.extra()) {
             json.writeBooleanField("extra", true);
         }
+        ResponsesJson.write(json, look.responses(), look.member().metrics());
         ProbeJson.write(json, look.probe(), look.member().metrics());
         json.writeEndObject();
         json.writeRaw('\n');

@@ -108,13 +108,13 @@ final class ProbeJson {
                 .toList();
     }
 
-    private static void writeFailure(JsonGenerator json, @Nullable ScrapeFailure failure) throws IOException {
+    static void writeFailure(JsonGenerator json, @Nullable ScrapeFailure failure) throws IOException {
         if (failure != null) {
             json.writeStringField("error", failure.word());
         }
     }
 
-    private static @Nullable ScrapeFailure failure(JsonNode parent) {
+    static @Nullable ScrapeFailure failure(JsonNode parent) {
         if (!parent.hasNonNull("error")) {
             return null;
         }

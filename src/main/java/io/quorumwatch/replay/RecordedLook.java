@@ -1,8 +1,10 @@
 package io.quorumwatch.replay;
 
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.ProbeResult;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param body what was answered, in the characters of {@link PageText}; empty when nothing was
  * @param extra whether it was asked out of turn, because a connection closed unexpectedly
  * @param probe the latest probe of the member; null if none was recorded
+ * @param responses the responses to the profile's JSON requests, by name
  */
 public record RecordedLook(
         long line,
@@ -27,7 +30,22 @@ public record RecordedLook(
         int status,
         String body,
         boolean extra,
-        @Nullable ProbeResult probe) {
+        @Nullable ProbeResult probe,
+        Map<String, JsonResponse> responses) {
+
+    /** A scrape without JSON requests. */
+    public RecordedLook(
+            long line,
+            Instant askedAt,
+            Instant answeredAt,
+            String member,
+            @Nullable ScrapeFailure failure,
+            int status,
+            String body,
+            boolean extra,
+            @Nullable ProbeResult probe) {
+        this(line, askedAt, answeredAt, member, failure, status, body, extra, probe, Map.of());
+    }
 
     /** A scrape without a probe. */
     public RecordedLook(

@@ -4,16 +4,21 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.definition.JsonSources;
 import io.quorumwatch.source.logs.EventReader;
 import io.quorumwatch.source.logs.LogFollowers;
 import io.quorumwatch.source.logs.LogSettings;
+import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.MemberScraper;
 import io.quorumwatch.source.scrape.ScrapeSettings;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +32,7 @@ public final class Recorder extends VerticleBase {
 
     private final List<ClusterConfig> clusters;
     private final Profiles profiles;
+    private final Map<String, JsonSources> json = new HashMap<>();
     private final RecordingQueue recording;
     private final ScrapeSettings settings;
     private final AgentClock clock;
@@ -40,6 +46,8 @@ public final class Recorder extends VerticleBase {
             AgentClock clock) {
         this.clusters = List.copyOf(clusters);
         this.profiles = profiles;
+        clusters.forEach(
+                cluster -> json.put(cluster.name(), profiles.profile(cluster).json()));
         this.recording = recording;
         this.settings = settings.keeping(LARGEST_PAGE);
         this.clock = clock;
@@ -50,10 +58,21 @@ public final class Recorder extends VerticleBase {
         LogFollowers followers = new LogFollowers(Lines::new, this::hear, LogSettings.in(null), clock);
         // The profile's reader is asked too: it knows which members have been restarted, and the scraper is told.
         MemberScraper scraper = new MemberScraper(
-                profiles::readerFor, reading -> {}, (look, bytes, took) -> recording.add(look), settings, clock);
+                profiles::readerFor,
+                reading -> {},
+                (look, bytes, took) -> recording.add(withoutUnreadText(look)),
+                settings,
+                clock);
         return vertx.deployVerticle(followers)
                 .compose(followed -> vertx.deployVerticle(scraper))
                 .compose(scraped -> Future.join(followers.apply(clusters), scraper.apply(clusters)));
+    }
+
+    private Look withoutUnreadText(Look look) {
+        return look.responses().isEmpty()
+                ? look
+                : look.withResponses(
+                        Objects.requireNonNull(json.get(look.watched())).withoutUnreadText(look.responses()));
     }
 
     private void hear(LogEvent event) {

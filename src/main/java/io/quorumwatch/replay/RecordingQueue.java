@@ -28,6 +28,9 @@ public final class RecordingQueue implements AutoCloseable {
     /** A look or a line costs so much beside its text. */
     private static final int OVERHEAD_BYTES = 500;
 
+    /** An estimate for one parsed JSON response. */
+    private static final int RESPONSE_BYTES = 32 * 1024;
+
     /** A look whose turn has come by time alone waits for at most so long. */
     private static final Duration FLUSH = Duration.ofSeconds(1);
 
@@ -127,7 +130,9 @@ public final class RecordingQueue implements AutoCloseable {
 
     private static long size(Look look) {
         ByteBuffer page = look.body();
-        return OVERHEAD_BYTES + (page == null ? 0 : page.remaining());
+        return OVERHEAD_BYTES
+                + (page == null ? 0 : page.remaining())
+                + (long) RESPONSE_BYTES * look.responses().size();
     }
 
     /** Whether there was room; it is taken until the task, or what it leads to, gives it back. */

@@ -10,6 +10,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.health.AgentIdentity;
 import io.quorumwatch.health.Aggregation;
+import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthState;
 import io.quorumwatch.incident.IncidentLifecycle;
@@ -198,10 +199,13 @@ final class ReplayedAgent {
             if (cluster.incidents.isUrgent() || (ticks && cluster.incidents.isDue(now))) {
                 Optional.ofNullable(cluster.incidents.evaluate(now)).ifPresent(listeners.messages());
             }
-            cluster.reporter.advice(
-                    Objects.requireNonNull(aggregation.clusters().cluster(name)), now);
+            cluster.reporter.advice(snapshot(name), now);
         }
         changed.clear();
+    }
+
+    ClusterSnapshot snapshot(String cluster) {
+        return Objects.requireNonNull(aggregation.clusters().cluster(cluster));
     }
 
     private Cluster cluster(String name) {

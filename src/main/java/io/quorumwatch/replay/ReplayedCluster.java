@@ -106,7 +106,8 @@ final class ReplayedCluster {
                 page.page(),
                 look.extra(),
                 null,
-                look.probe()));
+                look.probe(),
+                look.responses()));
         return reading.signals().isFalse(Signal.IN_GROUP) && hides(look.body()) ? withoutGroup(reading) : reading;
     }
 

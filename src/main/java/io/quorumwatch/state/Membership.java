@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  * @param votes the number of voters, including members that are not configured
  * @param unconfirmed how many of the votes are known only from metrics, and may belong to learners
  * @param listed whether the cluster's own member list is known
+ * @param majority the number of votes that a quorum needs
  */
 public record Membership(
         Set<String> group,
@@ -34,7 +35,8 @@ public record Membership(
         int size,
         int votes,
         int unconfirmed,
-        boolean listed) {
+        boolean listed,
+        int majority) {
 
     public Membership {
         group = Set.copyOf(group);
@@ -42,9 +44,16 @@ public record Membership(
         duplicates = Map.copyOf(duplicates);
     }
 
-    /** The number of votes that a quorum needs. */
-    public int majority() {
-        return ClusterTerms.majorityOf(votes);
+    /** A group whose quorum is a majority of its votes. */
+    public Membership(
+            Set<String> group,
+            Set<String> voters,
+            Map<String, String> duplicates,
+            int size,
+            int votes,
+            int unconfirmed,
+            boolean listed) {
+        this(group, voters, duplicates, size, votes, unconfirmed, listed, ClusterTerms.majorityOf(votes));
     }
 
     static Membership of(WatchPlan plan, List<ObservedMember> members, int unwatchedPeers) {
@@ -130,7 +139,15 @@ public record Membership(
         }
         Set<String> group = names(members, member -> plan.inCommittee(member.name()) || voters.contains(member.name()));
         int unwatched = voterIds.size() - voters.size();
-        return new Membership(group, voters, duplicates, group.size() + unwatched, voterIds.size(), 0, true);
+        return new Membership(
+                group,
+                voters,
+                duplicates,
+                group.size() + unwatched,
+                voterIds.size(),
+                0,
+                true,
+                quorum(plan, voterIds.size()));
     }
 
     private static Membership fromMetrics(
@@ -160,7 +177,11 @@ public record Membership(
         }
         // The committee-size parameter may or may not include learners.
         int votes = Math.min(size, voters.size() + Math.max(0, size - group.size()));
-        return new Membership(group, voters, duplicates, size, votes, unconfirmed, false);
+        return new Membership(group, voters, duplicates, size, votes, unconfirmed, false, quorum(plan, votes));
+    }
+
+    private static int quorum(WatchPlan plan, int votes) {
+        return plan.catalogue().topology().quorumOf(votes);
     }
 
     private static Set<String> names(List<ObservedMember> members, Predicate<ObservedMember> filter) {

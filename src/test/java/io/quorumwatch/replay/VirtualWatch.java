@@ -13,10 +13,12 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.state.ClusterState;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,8 +55,12 @@ class VirtualWatch {
      * @param filter which of the profile's families the pages have
      */
     VirtualWatch(String yaml, Instant start, Function<Profile, FamilyFilter> filter) {
-        this.config = config(yaml);
-        this.filter = filter.apply(PROFILES.profile(config.profile()));
+        this(config(yaml), start, filter);
+    }
+
+    VirtualWatch(ClusterConfig config, Instant start, Function<Profile, FamilyFilter> filter) {
+        this.config = config;
+        this.filter = filter.apply(PROFILES.profile(config));
         this.now = start;
         this.cluster = begun();
         this.agent = newAgent();
@@ -72,13 +78,21 @@ class VirtualWatch {
     }
 
     private ReplayedCluster begun() {
-        Profile profile = PROFILES.profile(config.profile());
+        Profile profile = PROFILES.profile(config);
         return new ReplayedCluster(
                 config,
                 PROFILES.readerFor(config),
                 PROFILES.logReaderFor(config),
                 WatchPlan.of(config, profile.voters(), profile.thresholds()),
                 filter);
+    }
+
+    ClusterState clusterState() {
+        return agent.state(config.name());
+    }
+
+    ClusterSnapshot snapshot() {
+        return agent.snapshot(config.name());
     }
 
     /** What survives a restart of the agent. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Finds what the agent cannot evaluate, and the change that would fix it. */
 public final class BlindSpots {
@@ -71,7 +72,10 @@ public final class BlindSpots {
                 // The first sentence is the reason, and the rest is the fix.
                 String[] parts = problem.split("\\. ", 2);
                 List<String> conditions =
-                        keys(Condition.QUORUM_MARGIN, Condition.DATABASE_FULL, Condition.CORRUPTION_ALARM);
+                        keys(Stream.of(Condition.QUORUM_MARGIN, Condition.DATABASE_FULL, Condition.CORRUPTION_ALARM)
+                                .filter(condition -> condition == Condition.QUORUM_MARGIN
+                                        || file.plan().timing(condition) != null)
+                                .toArray(Condition[]::new));
                 spots.add(new BlindSpot(
                         file.plan().watched(), member.name(), conditions, parts[0], parts[parts.length - 1]));
             }

@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 /** Explains conditions that are unknown because a metric or a log is missing. */
 final class MissingInputs {
 
+    /** Separates the request from the field in the name of a JSON source. */
+    private static final String JSON_FIELD = "#";
+
     private MissingInputs() {}
 
     static BlindSpot explain(WatchPlan plan, Verdict verdict, Map<String, Signals> signals) {
@@ -58,7 +61,7 @@ final class MissingInputs {
         String profile = user == null ? plan.cluster().profile() : "FILE";
         String advice = metrics.isEmpty()
                 ? "The profile cannot derive this from the current responses."
-                : "Export " + metrics + ".";
+                : (metrics.contains(JSON_FIELD) ? "The responses lack " : "Export ") + metrics + ".";
         return advice + " Run `quorumwatch inspect URL --profile " + profile + "` to see what is missing.";
     }
 }

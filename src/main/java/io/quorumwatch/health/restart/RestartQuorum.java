@@ -3,7 +3,7 @@ package io.quorumwatch.health.restart;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
@@ -77,7 +77,7 @@ final class RestartQuorum {
     }
 
     int majority() {
-        return ClusterTerms.majorityOf(votes());
+        return state.plan().catalogue().topology().quorumOf(votes());
     }
 
     /** The other voters that serve now. */
@@ -150,7 +150,23 @@ final class RestartQuorum {
     /** Whether the member responds, but clients cannot use it. */
     boolean failsClients(ObservedMember member) {
         return member.up()
-                && (symptom(member) != null || state.serving(member.name(), now).fails());
+                && (symptom(member) != null || state.serving(member.name(), now).fails() || stoppedReplicating(member));
+    }
+
+    /**
+     * Without a mesh, an isolated follower reports its leader until a timeout. Its index shows the fault sooner: it stays below what the
+     * leader had before the follower was scraped.
+     */
+    boolean stoppedReplicating(ObservedMember member) {
+        ObservedMember leader = state.soleLeader(now);
+        MemberReading earlier = leader == null ? null : leader.previousSuccess();
+        MemberReading latest = member.lastSuccess();
+        return state.plan().catalogue().topology() != Topology.MESH
+                && earlier != null
+                && latest != null
+                && earlier.answeredAt().isBefore(latest.askedAt())
+                && member.increase(Signal.COMMIT_INDEX) == 0
+                && member.signals().get(Signal.COMMIT_INDEX) < earlier.signals().get(Signal.COMMIT_INDEX);
     }
 
     /** What the latest scrape and probe show to be wrong, or null. The serving state waits for a fault to last; a restart must not. */

@@ -1,6 +1,8 @@
 package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
@@ -45,8 +47,9 @@ final class RestartText {
             case CONDITION_TRUE -> "Conditions are firing or about to fire: " + names + "." + failingPeers();
             case UNKNOWN -> "Conditions cannot be evaluated: " + names + ".";
             case NO_VOTE -> target.name() + " does not vote.";
-            case NO_SINGLE_LEADER -> render("The {term:cluster} does not have exactly one {term:leader}.");
-            case MAJORITY_AT_RISK -> "Without " + target.name() + ", " + shortfall() + needs;
+            case NO_SINGLE_LEADER ->
+                render("The {term:cluster} does not have exactly one {term:leader}.") + lacking(Signal.LEADS);
+            case MAJORITY_AT_RISK -> "Without " + target.name() + ", " + shortfall() + needs + lacking(Signal.BONDS);
             case ALREADY_DOWN -> target.name() + " is not running, so starting it cannot reduce availability.";
             case ALREADY_FAILING ->
                 target.name() + " serves no clients ("
@@ -87,6 +90,25 @@ final class RestartText {
                 + " are known to vote and to be connected to a majority";
     }
 
+    /** Names a signal that no responding voter has, because no amount of waiting ends such a refusal. */
+    private String lacking(Signal signal) {
+        List<ObservedMember> responding =
+                quorum.voters().stream().filter(ObservedMember::up).toList();
+        if (responding.isEmpty()
+                || responding.stream()
+                        .anyMatch(voter -> voter.signals().has(signal)
+                                || (signal == Signal.BONDS && !voter.links().isEmpty()))) {
+            return "";
+        }
+        if (signal == Signal.BONDS && state.plan().catalogue().topology() != Topology.MESH) {
+            return render(" Connections are unknown, because a {term:follower} lacks the signal hears-leader.");
+        }
+        boolean undefined = signal == Signal.BONDS
+                && state.plan().catalogue().metrics(signal.word()).isEmpty();
+        return render(" No {term:member} has the signal ") + signal.word() + "."
+                + (undefined ? " Define it in the profile, or set `topology: leader` and define hears-leader." : "");
+    }
+
     private String failingPeers() {
         List<String> failing = quorum.voters().stream()
                 .map(ObservedMember::name)
@@ -105,6 +127,9 @@ final class RestartText {
     private String symptom(ObservedMember member) {
         Serving serving = state.serving(member.name(), now);
         String symptom = RestartQuorum.symptom(member);
+        if (symptom == null && quorum.stoppedReplicating(member)) {
+            symptom = "it receives no entries";
+        }
         return serving.fails() || symptom == null ? serving.label() : symptom;
     }
 

@@ -15,6 +15,7 @@ import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.ProfileCondition;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.ThresholdRule;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.config.NumberRange;
 import io.quorumwatch.config.ProfileFiles;
@@ -68,6 +69,9 @@ final class CatalogueParser {
             if (!condition.aboutTheAgent() && !ALWAYS_ON.contains(condition)) {
                 settings.put(condition.key(), OFF);
             }
+        }
+        if (traits.topology() == Topology.EXTERNAL) {
+            settings.put(Condition.SPLIT_BRAIN_RISK.key(), ON);
         }
         for (ProfileLayer file : layers.files()) {
             conditionKeys.addAll(file.root().get("rules").keys());

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings the deriver's own numbers
  * @param format what the pages are written in
  * @param namedSignals the signals that the profile defines in addition to the built-in ones
+ * @param json the JSON requests, what is read from them, and the peers tables
  */
 public record Profile(
         String name,
@@ -51,7 +52,8 @@ public record Profile(
         @Nullable String deriver,
         Map<String, Long> settings,
         PageFormat format,
-        List<NamedSignal> namedSignals) {
+        List<NamedSignal> namedSignals,
+        JsonSources json) {
 
     public Profile {
         voters = Set.copyOf(voters);
@@ -61,6 +63,42 @@ public record Profile(
         thresholds = Catalogue.of(thresholds).thresholds();
         settings = Map.copyOf(settings);
         namedSignals = List.copyOf(namedSignals);
+    }
+
+    /** A profile that reads only metrics. */
+    public Profile(
+            String name,
+            ProfileTerms terms,
+            Set<String> voters,
+            Set<String> groupRoles,
+            Map<Signal, List<Source>> signals,
+            Map<Signal, List<Source>> groupSignals,
+            @Nullable LinkRule links,
+            @Nullable IdentityRule identity,
+            RestartRule restart,
+            Map<String, ThresholdOverride> thresholds,
+            LogRules logs,
+            @Nullable String deriver,
+            Map<String, Long> settings,
+            PageFormat format,
+            List<NamedSignal> namedSignals) {
+        this(
+                name,
+                terms,
+                voters,
+                groupRoles,
+                signals,
+                groupSignals,
+                links,
+                identity,
+                restart,
+                thresholds,
+                logs,
+                deriver,
+                settings,
+                format,
+                namedSignals,
+                JsonSources.NONE);
     }
 
     /** A profile with built-in signals only. */
@@ -148,6 +186,8 @@ public record Profile(
         if (identity != null) {
             identity.places().forEach(place -> families.add(place.family()));
         }
+        json.peers().forEach(table -> families.addAll(table.rows().families()));
+        families.removeIf(JsonSource::isName);
         return families;
     }
 

@@ -8,7 +8,9 @@ import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.incident.diagnosis.Diagnoses;
+import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.PageFormat;
+import io.quorumwatch.source.scrape.RequestPlan;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -60,22 +62,49 @@ public final class ProfileFile {
         List<Chart> unusedCharts = Chart.of(catalogue);
         RestartPolicy unusedPolicy = RestartPolicy.of(catalogue);
         catalogue.runbook().forEach(file -> RestartPolicy.validateRoles(file, roles.all()));
+        RequestParser requests = new RequestParser(layers);
+        Sources sources = new Sources(layers, requests);
+        PageFormat format = pages.get("format").oneOf(List.of(PageFormat.values()), PageFormat.EXPOSITION);
+        String path = defaultPath(pages, format, requests.requests());
         return new Profile(
                 layers.top().name(),
-                terms(layers, roles, pages),
+                terms(layers, roles, pages, path),
                 roles.voters(),
                 roles.inGroup(),
-                Sources.builtIn(layers, "signals"),
-                Sources.builtIn(layers, "group-signals"),
+                sources.builtIn("signals"),
+                sources.builtIn("group-signals"),
                 Sources.links(layers.last("links")),
-                Sources.identity(layers.last("identity")),
-                Sources.restart(layers),
+                sources.identity(layers.last("identity")),
+                sources.restart(),
                 catalogue.thresholds(),
                 LogRules.read(layers),
                 deriver.isAbsent() ? null : deriver.get("name").text(),
                 settings(deriver),
-                pages.get("format").oneOf(List.of(PageFormat.values()), PageFormat.EXPOSITION),
-                Sources.named(layers));
+                format,
+                sources.named(),
+                // Last, because parsing the other sections collects the JSON sources.
+                new JsonSources(
+                        new RequestPlan(requests.requests(), path),
+                        requests.sources(),
+                        PeersParser.parse(layers.last("peers"), requests)));
+    }
+
+    /** The path of a member's URL unless it is configured. */
+    private static String defaultPath(ProfileNode pages, PageFormat format, List<JsonRequest> requests) {
+        ProfileNode path = pages.get("path");
+        if (format != PageFormat.NONE) {
+            return path.isAbsent() ? PageTerms.METRICS.path() : path(path);
+        }
+        if (!path.isAbsent()) {
+            throw path.invalid("no path, because there is no metrics endpoint");
+        }
+        if (requests.isEmpty()
+                || requests.get(0).every() != null
+                || requests.get(0).port() != 0) {
+            throw pages.get("format")
+                    .invalid("nothing to scrape", "requests, the first of them without every and port");
+        }
+        return requests.get(0).path();
     }
 
     private record Roles(Set<String> all, String byDefault, Set<String> voters, Set<String> inGroup) {
@@ -100,7 +129,7 @@ public final class ProfileFile {
         return list.items().stream().map(role -> role.oneOf(allowed, "role")).collect(Collectors.toSet());
     }
 
-    private static ProfileTerms terms(Layers layers, Roles roles, ProfileNode pages) {
+    private static ProfileTerms terms(Layers layers, Roles roles, ProfileNode pages, String path) {
         Map<String, ParameterType> parameters = new HashMap<>();
         Map<String, Object> defaults = new HashMap<>();
         Map<String, Duration> maxDurations = new HashMap<>();
@@ -119,8 +148,7 @@ public final class ProfileFile {
                 defaults.put(name, defaultValue(type, parameter.get("default")));
             }
         });
-        PageTerms endpoint =
-                new PageTerms(path(pages.get("path")), interval(pages.get("patience"), PageTerms.METRICS.patience()));
+        PageTerms endpoint = new PageTerms(path, interval(pages.get("patience"), PageTerms.METRICS.patience()));
         return new ProfileTerms(
                 roles.all(),
                 roles.byDefault(),
@@ -140,9 +168,9 @@ public final class ProfileFile {
         };
     }
 
-    private static String path(ProfileNode node) {
-        String path = node.isAbsent() ? PageTerms.METRICS.path() : node.text();
-        if (!path.matches("/[\\w./~?&=:,+-]*")) {
+    static String path(ProfileNode node) {
+        String path = node.text();
+        if (!path.matches("/([\\w./~?&=:,+-]|%\\p{XDigit}{2})*")) {
             throw node.invalid("a URL path such as /metrics");
         }
         return path;

@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.source.exposition.Labels;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     not show to be lost are meant then. Null when series are not about peers
  * @param byOneMember whether only one member tells it at a time, so that a page without it lacks nothing
  * @param filters further restrictions on the labels of a series
+ * @param maxAge how old the value may be; zero if it is current
  */
 public record Source(
         List<String> families,
@@ -32,7 +34,8 @@ public record Source(
         boolean onlyWhenLeading,
         @Nullable String peer,
         boolean byOneMember,
-        List<LabelFilter> filters) {
+        List<LabelFilter> filters,
+        Duration maxAge) {
 
     /** Stands for the name under which the cluster labels its own series. */
     public static final String INSTANCE = "$instance";
@@ -44,6 +47,32 @@ public record Source(
         families = List.copyOf(families);
         labels = Map.copyOf(labels);
         filters = List.copyOf(filters);
+    }
+
+    /** A source whose value is current. */
+    public Source(
+            List<String> families,
+            Map<String, String> labels,
+            How how,
+            boolean documented,
+            boolean fallback,
+            boolean zeroIsAbsent,
+            boolean onlyWhenLeading,
+            @Nullable String peer,
+            boolean byOneMember,
+            List<LabelFilter> filters) {
+        this(
+                families,
+                labels,
+                how,
+                documented,
+                fallback,
+                zeroIsAbsent,
+                onlyWhenLeading,
+                peer,
+                byOneMember,
+                filters,
+                Duration.ZERO);
     }
 
     /** A source without label filters. */

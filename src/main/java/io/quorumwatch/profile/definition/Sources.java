@@ -16,10 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** Parses the sections of a profile that map metrics to signals, links, identity and restarts. */
 final class Sources {
 
-    private Sources() {}
+    private final Layers layers;
+    private final RequestParser requests;
+
+    Sources(Layers layers, RequestParser requests) {
+        this.layers = layers;
+        this.requests = requests;
+    }
 
     /** The built-in signals of a section. */
-    static Map<Signal, List<Source>> builtIn(Layers layers, String section) {
+    Map<Signal, List<Source>> builtIn(String section) {
         Map<Signal, List<Source>> signals = new EnumMap<>(Signal.class);
         layers.merged(section).forEach((name, node) -> {
             Signal signal = Signal.named(name);
@@ -31,7 +37,7 @@ final class Sources {
     }
 
     /** The other signals of both sections. */
-    static List<NamedSignal> named(Layers layers) {
+    List<NamedSignal> named() {
         Map<String, NamedSignal> signals = new LinkedHashMap<>();
         for (ProfileLayer file : layers.files()) {
             for (String section : List.of("signals", "group-signals")) {
@@ -46,13 +52,34 @@ final class Sources {
         return List.copyOf(signals.values());
     }
 
-    static List<Source> sources(ProfileNode list) {
-        return list.nonEmpty().items().stream().map(Sources::source).toList();
+    List<Source> sources(ProfileNode list) {
+        return list.nonEmpty().items().stream()
+                .map(entry -> entry.has("request") ? jsonSource(entry) : source(entry))
+                .toList();
     }
 
-    private static Source source(ProfileNode entry) {
+    private Source jsonSource(ProfileNode entry) {
+        entry.allowOnly(
+                "request",
+                "field",
+                "how",
+                "equals",
+                "not-equals",
+                "above",
+                "below",
+                "missing",
+                "zero-is-absent",
+                "only-when-leading",
+                "by-one-member",
+                "refreshed-every",
+                "expires-after");
+        return source(entry, List.of(requests.number(entry)), Map.of(), How.VALUE, List.of());
+    }
+
+    private Source source(ProfileNode entry) {
         entry.allowOnly(
                 "metrics",
+                "request",
                 "labels",
                 "not-labels",
                 "how",
@@ -61,7 +88,9 @@ final class Sources {
                 "zero-is-absent",
                 "only-when-leading",
                 "peer",
-                "by-one-member");
+                "by-one-member",
+                "refreshed-every",
+                "expires-after");
         Map<String, String> labels = new HashMap<>();
         List<LabelFilter> filters = new ArrayList<>();
         entry.get("labels").entries().forEach((label, value) -> {
@@ -74,17 +103,28 @@ final class Sources {
         entry.get("not-labels")
                 .entries()
                 .forEach((label, value) -> filters.add(new LabelFilter(label, labelValues(value), true)));
-        return new Source(
+        return source(
+                entry,
                 metrics(entry.get("metrics")),
                 labels,
                 entry.get("how").oneOf(List.of(How.values()), How.VALUE),
+                filters);
+    }
+
+    private Source source(
+            ProfileNode entry, List<String> names, Map<String, String> labels, How how, List<LabelFilter> filters) {
+        return new Source(
+                names,
+                labels,
+                how,
                 entry.get("documented").flag(),
                 entry.get("fallback").flag(),
                 entry.get("zero-is-absent").flag(),
                 entry.get("only-when-leading").flag(),
                 entry.get("peer").optionalText(),
                 entry.get("by-one-member").flag(),
-                filters);
+                filters,
+                requests.maxAge(entry));
     }
 
     static @Nullable LinkRule links(ProfileNode entry) {
@@ -119,9 +159,14 @@ final class Sources {
         return new LinkRule.Sent(metric(entry.get("metric")), entry.get("peer").text(), idleRate);
     }
 
-    static @Nullable IdentityRule identity(ProfileNode list) {
+    @Nullable
+    IdentityRule identity(ProfileNode list) {
         List<IdentityRule.Place> places = new ArrayList<>();
         for (ProfileNode entry : list.items()) {
+            if (entry.has("request")) {
+                places.add(new IdentityRule.Place(requests.id(entry), JsonSource.ID));
+                continue;
+            }
             entry.allowOnly("metric", "label");
             places.add(new IdentityRule.Place(
                     metric(entry.get("metric")), entry.get("label").text()));
@@ -129,7 +174,7 @@ final class Sources {
         return places.isEmpty() ? null : new IdentityRule(places);
     }
 
-    static RestartRule restart(Layers layers) {
+    RestartRule restart() {
         layers.all("restart")
                 .forEach(entry -> entry.allowOnly("start-time", "counters", "application-counters", "vanishing"));
         Map<String, ProfileNode> entry = layers.merged("restart");
@@ -138,19 +183,28 @@ final class Sources {
         }
         Set<String> counters = Stream.of("counters", "application-counters")
                 .flatMap(key -> Stream.ofNullable(entry.get(key)))
-                .flatMap(list -> metrics(list).stream())
+                .flatMap(list -> list.nonEmpty().items().stream())
+                .map(this::metricOrField)
                 .collect(Collectors.toSet());
         ProfileNode startTime = entry.get("start-time");
         ProfileNode vanishing = entry.get("vanishing");
         return new RestartRule(
-                startTime == null ? "" : metric(startTime), counters, vanishing != null && vanishing.flag());
+                startTime == null ? "" : metricOrField(startTime), counters, vanishing != null && vanishing.flag());
+    }
+
+    private String metricOrField(ProfileNode entry) {
+        if (!entry.isMap()) {
+            return metric(entry);
+        }
+        entry.allowOnly("request", "field");
+        return requests.number(entry);
     }
 
     private static List<String> metrics(ProfileNode list) {
         return list.nonEmpty().items().stream().map(Sources::metric).toList();
     }
 
-    private static String metric(ProfileNode name) {
+    static String metric(ProfileNode name) {
         if (!name.text().matches("[a-zA-Z_:][a-zA-Z0-9_:.-]*")) {
             throw name.invalid("a metric name without labels");
         }

@@ -1,8 +1,10 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.Terminology;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.judge.ProfileRules;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +30,12 @@ final class TraitsParser {
                         .distinct()
                         .toList(),
                 layers.files().stream().flatMap(file -> file.runbook().stream()).toList(),
-                layers.last("verbose-logs").isAbsent() ? null : line(layers.last("verbose-logs")));
+                layers.last("verbose-logs").isAbsent() ? null : line(layers.last("verbose-logs")),
+                topology(layers));
+    }
+
+    static Topology topology(Layers layers) {
+        return layers.last("topology").oneOf(List.of(Topology.values()), Topology.MESH);
     }
 
     private static Terminology terminology(Layers layers) {
@@ -53,11 +60,16 @@ final class TraitsParser {
 
     private static Map<String, List<String>> metrics(Layers layers) {
         Map<String, List<String>> metrics = new HashMap<>();
+        Sources parser = new Sources(layers, new RequestParser(layers));
+        if (topology(layers) != Topology.MESH
+                || layers.last("peers").items().stream().anyMatch(table -> table.has("healthy"))) {
+            metrics.put(Signal.BONDS.word(), List.of());
+        }
         for (String section : List.of("signals", "group-signals")) {
             layers.merged(section)
                     .forEach((signal, sources) -> metrics.put(
                             signal,
-                            Sources.sources(sources).stream()
+                            parser.sources(sources).stream()
                                     .filter(source ->
                                             source.how() != How.DERIVED && source.how() != How.ZERO_WHEN_PRESENT)
                                     .flatMap(source -> source.families().stream())

@@ -26,6 +26,7 @@ import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.PageFormat;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ReaderContext;
+import io.quorumwatch.source.scrape.RequestPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -45,6 +46,8 @@ public final class ClusterReader implements LookReader {
     /** An answer that is so much older than the one before it was not overtaken: the clock was set back. */
     private static final Duration SET_BACK = Duration.ofSeconds(2);
 
+    private static final Set<Signal> INDEXES = Set.of(Signal.COMMIT_INDEX, Signal.APPLIED_INDEX, Signal.MAJORITY_INDEX);
+
     private final Profile profile;
     private final Deriver deriver;
     private final Set<String> families;
@@ -54,6 +57,7 @@ public final class ClusterReader implements LookReader {
     private final Map<String, MemberMemory> memories = new HashMap<>();
     private final PeerNames names;
     private final @Nullable SilentLinks silentLinks;
+    private final @Nullable ClusterPeers peers;
     private Instant newest = Instant.MIN;
 
     public ClusterReader(Profile profile, ClusterConfig cluster, Deriver deriver, Set<String> families) {
@@ -70,6 +74,10 @@ public final class ClusterReader implements LookReader {
         signatures.forEach(signature -> this.families.addAll(signature.families()));
         this.network = cluster.parameters().text("network");
         this.names = new PeerNames(group(cluster));
+        this.peers = ClusterPeers.of(profile, cluster, names);
+        if (peers != null) {
+            peers.change(group(cluster));
+        }
         LinkRule links = profile.links();
         this.silentLinks = links == null || links.heard() == null
                 ? null
@@ -79,6 +87,11 @@ public final class ClusterReader implements LookReader {
     @Override
     public Set<String> wantedFamilies() {
         return families;
+    }
+
+    @Override
+    public RequestPlan requests() {
+        return profile.json().plan();
     }
 
     @Override
@@ -118,6 +131,9 @@ public final class ClusterReader implements LookReader {
         memories.keySet().retainAll(members);
         names.change(group(cluster));
         deriver.keepOnly(members);
+        if (peers != null) {
+            peers.change(group(cluster));
+        }
     }
 
     /** What is remembered with its time would be in the future for as long as the clock was set back. Who is who stays known. */
@@ -125,6 +141,9 @@ public final class ClusterReader implements LookReader {
         memories.values().forEach(MemberMemory::forgetTimes);
         names.startOver();
         deriver.startOver();
+        if (peers != null) {
+            peers.startOver();
+        }
     }
 
     /** Who has lost its leader looks for another one every election timeout at the latest, and is looked at once in a while. */
@@ -151,6 +170,9 @@ public final class ClusterReader implements LookReader {
         String role = look.member().role();
         if (look.failure() != null) {
             deriver.scrapeFailed(look);
+            if (peers != null) {
+                peers.failed(look);
+            }
             MemberMemory known = memories.get(member);
             if (known != null && look.failure().provesProcessGone()) {
                 known.gone();
@@ -165,16 +187,19 @@ public final class ClusterReader implements LookReader {
                     look.error(),
                     look.extra());
         }
-        PageIndex page = PageIndex.of(look.page(), network);
+        PageIndex page = PageIndex.of(profile.json().addTo(look.page(), look.responses()), network);
         String other = Signature.otherProfile(signatures, profile.deriver(), page);
-        if (other != null) {
+        String notJson = profile.json().unreadable(look.responses());
+        if (other != null || notJson != null) {
             return read(new Look(
                     look.watched(),
                     look.member(),
                     look.askedAt(),
                     look.answeredAt(),
                     ScrapeFailure.BAD_BODY,
-                    LastLook.OTHER_PROFILE + other,
+                    other != null
+                            ? LastLook.OTHER_PROFILE + other
+                            : "the response to request " + notJson + " is not JSON",
                     Page.EMPTY,
                     look.extra(),
                     null));
@@ -190,6 +215,15 @@ public final class ClusterReader implements LookReader {
         Map<String, Boolean> links = profile.groupRoles().contains(role)
                 ? links(member, page, derivation, memory, signals, look.answeredAt())
                 : Map.of();
+        List<MemberStatus.Peer> listed = null;
+        if (peers != null) {
+            if (identity != null) {
+                names.told(member, identity);
+            }
+            ClusterPeers.Result derived = peers.read(look, page, signals, memory.staleIndex);
+            links = derived.links() == null ? links : memory.links(derived.links());
+            listed = derived.members();
+        }
         MemberReading reading = new MemberReading(
                 look.watched(),
                 member,
@@ -208,10 +242,17 @@ public final class ClusterReader implements LookReader {
                 derivation.complaint() == null || look.member().metrics() == null
                         ? derivation.complaint()
                         : Urls.scrub(derivation.complaint(), look.member().metrics()),
-                look.probe() == null
-                        ? MemberStatus.NONE
-                        : MemberStatus.of(look.probe().connection()));
+                status(look, listed));
         return deriver.enrich(reading, look, page);
+    }
+
+    private static MemberStatus status(Look look, @Nullable List<MemberStatus.Peer> listed) {
+        MemberStatus.Connection connection =
+                look.probe() == null ? null : look.probe().connection();
+        String rejected = RejectedRequests.describe(look.responses());
+        return connection == null && listed == null && rejected == null
+                ? MemberStatus.NONE
+                : new MemberStatus(connection, null, null, listed, List.of(), false, null, rejected);
     }
 
     private Signals.Builder signals(Look look, PageIndex page, Derivation derivation, MemberMemory memory) {
@@ -222,15 +263,35 @@ public final class ClusterReader implements LookReader {
         Map<Signal, List<Source>> sourced = derivation.foreign()
                 ? profile.signals()
                 : signalsByRole.computeIfAbsent(look.member().role(), profile::signalsOf);
+        memory.staleIndex = null;
         sourced.forEach((signal, places) -> {
             Source found = sources.find(signal, places, allowed);
             if (found != null) {
-                signals.set(signal, sources.value());
+                double value = sources.value();
+                if (peers != null && signal == Signal.LEADS) {
+                    Source term = sources.find(
+                            Signal.TERM, sourced.getOrDefault(Signal.TERM, List.of()), (any, source) -> true);
+                    boolean leads = peers.claims()
+                            .stands(
+                                    look.member().name(),
+                                    value == 1,
+                                    term == null ? Double.NaN : sources.value(),
+                                    found.maxAge(),
+                                    look.answeredAt());
+                    value = value == 1 && !leads ? 0 : value;
+                } else if (!found.maxAge().isZero() && INDEXES.contains(signal)) {
+                    // Rules compare indexes between scrapes, which only current ones allow.
+                    memory.staleIndex = signal == Signal.COMMIT_INDEX
+                            ? new PeerReport.Cell(value, look.askedAt().minus(found.maxAge()))
+                            : memory.staleIndex;
+                    return;
+                }
+                signals.set(signal, value);
                 if (!found.fallback() && found.how() != How.ZERO_WHEN_PRESENT) {
                     memory.wellSourced.add(signal);
                 }
                 if (signal == Signal.LEADS && found.how() != How.DERIVED) {
-                    signals.set(Signal.LEADS_SINCE, seconds(memory.leadsSince(sources.value(), look.answeredAt())));
+                    signals.set(Signal.LEADS_SINCE, seconds(memory.leadsSince(value, look.answeredAt())));
                 }
             }
         });

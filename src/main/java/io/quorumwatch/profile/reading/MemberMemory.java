@@ -30,6 +30,9 @@ final class MemberMemory {
     /** The signals of which its process shows something better than a fallback. */
     final Set<Signal> wellSourced = EnumSet.noneOf(Signal.class);
 
+    /** The commit index of the latest scrape, if its source is not current. */
+    PeerReport.@Nullable Cell staleIndex;
+
     private Map<String, Boolean> links = Map.of();
     private double leads = Double.NaN;
     private @Nullable Instant leadsSince;

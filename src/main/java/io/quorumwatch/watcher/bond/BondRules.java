@@ -12,7 +12,6 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.ClusterTerms;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
@@ -196,7 +195,7 @@ public final class BondRules implements Rules {
 
     private void assessQuorum(Instant now, ClusterView view, BondShape shape, Findings findings) {
         int size = shape.size();
-        int majority = ClusterTerms.majorityOf(size);
+        int majority = plan.catalogue().topology().quorumOf(size);
         int largest = shape.largestFragment();
         int healthy = shape.joined().size()
                 + shape.unseen()

@@ -38,6 +38,7 @@ public final class LeaderRules implements Rules {
     private final Elections elections = new Elections();
     private final Leaderless leaderless;
     private final LeaderAbsence absence = new LeaderAbsence();
+    private final FormerLeaders formerLeaders = new FormerLeaders();
     private boolean severalLed;
     /** Whether the cluster served when several last led. It also holds for the recovery period that follows. */
     private boolean servedWithSeveral;
@@ -57,6 +58,7 @@ public final class LeaderRules implements Rules {
     @Override
     public void resume(Verdict before, Instant now) {
         absence.resume(before);
+        formerLeaders.resume(before);
         if (LEADER_MULTIPLE.isOf(before)) {
             servedWithSeveral = Objects.equals(before.evidence().get(Figures.CLUSTER_SERVING), true);
         }
@@ -118,6 +120,7 @@ public final class LeaderRules implements Rules {
                         .get());
         assessChurn(now, view, blind, findings);
         assessElections(now, view, leaders, blind, findings);
+        formerLeaders.assess(now, view, findings);
         ElectorPart.assess(now, plan, view, findings);
     }
 

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -53,6 +54,7 @@ final class LagPart implements RaftRules.Part {
         private Instant since = Instant.MIN;
         private Instant lastBehind = Instant.MIN;
         private boolean grows;
+        private double initial;
         private double shown = Double.NaN;
         private double seconds = Double.NaN;
     }
@@ -70,12 +72,17 @@ final class LagPart implements RaftRules.Part {
         }
         MemberView leader = view.singleLeader(reading.answeredAt());
         double index = reading.signals().get(Signal.COMMIT_INDEX);
-        if (leader == null || leader == member || Double.isNaN(index)) {
+        double proven = reading.signals().get(Signals.PROVEN_LAG);
+        if (leader == null || leader == member || (Double.isNaN(index) && Double.isNaN(proven))) {
             lags.remove(member.name());
             return;
         }
         CommitSeries led = commits.of(leader.name());
         Lag lag = lags.computeIfAbsent(member.name(), name -> new Lag());
+        if (!Double.isNaN(proven)) {
+            readProven(lag, proven, reading);
+            return;
+        }
         measure(lag, led, reading, index);
         CommitSeries.Point earlier = led.before(reading.askedAt());
         if (reading.extra() || earlier == null) {
@@ -94,6 +101,19 @@ final class LagPart implements RaftRules.Part {
             lag.since = reading.answeredAt();
         }
         lag.grows = trend.grows(led, commits.of(member.name()));
+    }
+
+    /** Stale indexes move in steps, so a lag counts as growing while it is more than twice what it was when it began. */
+    private void readProven(Lag lag, double entries, MemberReading reading) {
+        lag.shown = entries;
+        lag.seconds = Double.NaN;
+        if (entries <= plan.limit(Limit.RAFT_LAG_ENTRIES)) {
+            lag.readings = 0;
+        } else if (!reading.extra() && ++lag.readings == 1) {
+            lag.since = reading.answeredAt();
+            lag.initial = entries;
+        }
+        lag.grows = lag.readings > 0 && entries > 2 * lag.initial;
     }
 
     /**
@@ -165,7 +185,7 @@ final class LagPart implements RaftRules.Part {
         }
         boolean nothingToCompare =
                 !member.signals().has(Signal.COMMIT_INDEX) || !leader.signals().has(Signal.COMMIT_INDEX);
-        return nothingToCompare ? UnknownReason.NO_COMMIT_YET : null;
+        return nothingToCompare && !member.signals().has(Signals.PROVEN_LAG) ? UnknownReason.NO_COMMIT_YET : null;
     }
 
     /** A lag that does not grow, because nothing is written or because the member catches up, is no reason to wake anybody. */

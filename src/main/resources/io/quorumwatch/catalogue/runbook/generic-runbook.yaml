@@ -67,12 +67,17 @@ causes:
     remedy: Check that the configured address of {member} is correct, then compare its {term:cluster} settings with those of its peers.
   member-stopped:
     summary: A member's port refuses connections and its peers have lost it.
-    explains: [member-down, connections-failing, connectivity, leadership, progress, rounds]
+    explains: [member-down, connections-failing, split-brain-risk, connectivity, leadership, progress, rounds]
     remedy: "{start}."
   member-frozen:
     summary: A member accepts connections but does not respond, or responds but makes no progress.
-    explains: [member-down, member-hung, member-degraded, connections-failing, watcher-blind, connectivity, leadership, history, progress, rounds]
-    remedy: "{process-state}. If it does not resume, {restart}."
+    explains: [member-down, member-hung, member-degraded, connections-failing, split-brain-risk, watcher-blind, connectivity, leadership, history, progress, rounds]
+    remedy:
+      - if: [split-brain-risk]
+        step: &fence >-
+          {member} was the {term:leader} and may still accept writes. Keep clients away from it, or power off {host}, until it has rejoined
+          as a {term:follower}.
+      - "{process-state}. If it does not resume, {restart}."
   member-never-joined:
     summary: A configured member has never been seen in the {term:cluster}.
     explains: [member-down, member-booting, connectivity, leadership, progress, rounds]
@@ -168,8 +173,12 @@ remedies:
   member-stopped.unconfirmed: Check that {url} is the right address for {member}. If it is, {start}.
   member-stopped.removed: Take {member} out of the agent's configuration, because it is no longer in the {term:cluster}.
   member-stopped.recovered: If the stop was not planned, {exit-log}.
-  member-frozen.unreachable: Run `ping -c 3 {host}`. If there is no reply, the host of {member} is down or cut off, so check its console.
-  member-frozen.unconfirmed: "{process-state}. Do not restart it while its peers still have {term:links} to it."
+  member-frozen.unreachable:
+    - {if: [split-brain-risk], step: *fence}
+    - Run `ping -c 3 {host}`. If there is no reply, the host of {member} is down or cut off, so check its console.
+  member-frozen.unconfirmed:
+    - {if: [split-brain-risk], step: *fence}
+    - "{process-state}. Do not restart it while its peers still have {term:links} to it."
   member-never-joined.absent: Start {member} on {host}.
   member-never-joined.silent: "{process-state}. If it is not running, start {member}."
   split-at-start.rivals:
@@ -230,6 +239,7 @@ remedies:
   leader-absent.first: &election Check that a majority of the {term:members} is running and that they can reach each other.
   election-fruitless.first: *election
   leader-multiple.first: Check the network between the {term:members} that report being the {term:leader}.
+  split-brain-risk.first: *fence
   leader-churn.first: Check the disk latency (`iostat -x 1 5`), CPU load and packet loss of the recent {term:leaders}.
   history-diverging.first: &history Stop the clients that write, and keep the logs and data of every {term:member} before you restart any.
   history-rewritten.first: *history

@@ -1,0 +1,46 @@
+package io.quorumwatch.profile.definition;
+
+import com.fasterxml.jackson.databind.node.IntNode;
+import io.quorumwatch.source.exposition.Labels;
+import io.quorumwatch.source.exposition.Sample;
+import io.quorumwatch.source.scrape.JsonResponse;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value in the response to a JSON request. It becomes a sample, so that everything that reads metrics can read it too.
+ *
+ * @param ofStatus whether the field is applied to the HTTP status instead of the body
+ * @param isId whether the value is text, which the sample carries in the label {@link #ID}
+ */
+public record JsonSource(String request, boolean ofStatus, JsonField field, boolean isId) {
+
+    /** The label of a sample that holds an id. */
+    public static final String ID = "id";
+
+    /** The name of the sample, which no metric can have. */
+    public String name() {
+        return request + "#" + (ofStatus ? "status" : field.pointer()) + (isId ? " as id" : field.describeTest());
+    }
+
+    /** Whether this is the name of a JSON source instead of a metric. */
+    public static boolean isName(String name) {
+        return name.contains("#");
+    }
+
+    /** Null if the request failed, or its response has no value. A body that is not JSON has no fields, not even missing ones. */
+    @Nullable
+    Sample read(String name, @Nullable JsonResponse response) {
+        if (response == null
+                || response.failure() != null
+                || (!ofStatus && response.json().isMissingNode())) {
+            return null;
+        }
+        if (isId) {
+            String id = JsonValues.text(response.json().at(field.pointer()));
+            return id == null ? null : new Sample(name, Labels.of(List.of(ID, id)), 1, Sample.NO_TIMESTAMP);
+        }
+        double value = field.read(ofStatus ? IntNode.valueOf(response.status()) : response.json());
+        return Double.isNaN(value) ? null : new Sample(name, Labels.NONE, value, Sample.NO_TIMESTAMP);
+    }
+}

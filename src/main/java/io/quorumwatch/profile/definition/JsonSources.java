@@ -1,0 +1,107 @@
+package io.quorumwatch.profile.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.exposition.Sample;
+import io.quorumwatch.source.scrape.JsonRequest;
+import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.RequestPlan;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON requests of a profile, and what it reads from their responses.
+ *
+ * @param sources by {@link JsonSource#name()}
+ * @param peers the peers tables, including those that are read from metrics
+ */
+public record JsonSources(RequestPlan plan, Map<String, JsonSource> sources, List<PeerTable> peers) {
+
+    public static final JsonSources NONE = new JsonSources(RequestPlan.NONE, Map.of(), List.of());
+
+    public JsonSources {
+        sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));
+        peers = List.copyOf(peers);
+    }
+
+    /** The scraped metrics together with a sample for each source that has a value. */
+    public Page addTo(Page metrics, Map<String, JsonResponse> responses) {
+        if (sources.isEmpty()) {
+            return metrics;
+        }
+        List<Sample> samples = new ArrayList<>(metrics.samples());
+        sources.forEach((name, source) -> {
+            Sample sample = source.read(name, responses.get(source.request()));
+            if (sample != null) {
+                samples.add(sample);
+            }
+        });
+        return new Page(samples, metrics.lines(), metrics.bytes(), metrics.malformed());
+    }
+
+    /** The request of every scrape whose fields are read, but whose response is not JSON; null if there is none. */
+    public @Nullable String unreadable(Map<String, JsonResponse> responses) {
+        for (JsonRequest request : plan.requests()) {
+            JsonResponse response = responses.get(request.name());
+            if (request.every() == null
+                    && response != null
+                    && response.json().isMissingNode()
+                    && readsBody(request.name())) {
+                return request.name();
+            }
+        }
+        return null;
+    }
+
+    private boolean readsBody(String request) {
+        return sources.values().stream().anyMatch(source -> source.request().equals(request) && !source.ofStatus())
+                || peers.stream()
+                        .anyMatch(table -> table.rows() instanceof JsonRows rows
+                                && rows.request().equals(request));
+    }
+
+    /** The responses with all text emptied that the profile does not read. Status endpoints often include the server's configuration. */
+    public Map<String, JsonResponse> withoutUnreadText(Map<String, JsonResponse> responses) {
+        Map<String, JsonResponse> result = new HashMap<>();
+        responses.forEach((request, response) -> {
+            Set<JsonNode> read = Collections.newSetFromMap(new IdentityHashMap<>());
+            for (JsonSource source : sources.values()) {
+                if (source.request().equals(request) && !source.ofStatus()) {
+                    read.add(response.json().at(source.field().pointer()));
+                }
+            }
+            for (PeerTable table : peers) {
+                if (table.rows() instanceof JsonRows rows && rows.request().equals(request)) {
+                    read.addAll(rows.cells(response.json()));
+                }
+            }
+            result.put(request, new JsonResponse(response.status(), copy(response.json(), read), response.failure()));
+        });
+        return result;
+    }
+
+    private static JsonNode copy(JsonNode node, Set<JsonNode> read) {
+        if (node.isObject()) {
+            ObjectNode object = JsonNodeFactory.instance.objectNode();
+            node.properties().forEach(entry -> object.set(entry.getKey(), copy(entry.getValue(), read)));
+            return object;
+        }
+        if (node.isArray()) {
+            ArrayNode array = JsonNodeFactory.instance.arrayNode();
+            node.forEach(item -> array.add(copy(item, read)));
+            return array;
+        }
+        return node.isTextual() && !read.contains(node) ? TextNode.valueOf("") : node;
+    }
+}

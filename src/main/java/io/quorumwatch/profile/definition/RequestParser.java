@@ -1,0 +1,162 @@
+package io.quorumwatch.profile.definition;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import io.quorumwatch.catalogue.ProfileNode;
+import io.quorumwatch.source.scrape.JsonRequest;
+import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.PageFormat;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Parses a profile's {@code requests}, and the entries of other sections that select a value from a response. */
+final class RequestParser {
+
+    private static final int MAX_REQUESTS = 8;
+    private static final int MAX_PORT = 65_535;
+    private static final Duration MAX_AGE = Duration.ofMinutes(10);
+    private static final List<JsonField.Test> COMPARISONS =
+            List.of(JsonField.Test.EQUALS, JsonField.Test.NOT_EQUALS, JsonField.Test.ABOVE, JsonField.Test.BELOW);
+
+    private final Map<String, JsonRequest> requests = new LinkedHashMap<>();
+    private final Map<String, JsonSource> sources = new LinkedHashMap<>();
+
+    RequestParser(Layers layers) {
+        layers.merged("requests").forEach((name, node) -> {
+            if (requests.size() == MAX_REQUESTS) {
+                throw node.invalid("too many requests", "at most " + MAX_REQUESTS);
+            }
+            requests.put(name, request(name, node));
+        });
+    }
+
+    List<JsonRequest> requests() {
+        return List.copyOf(requests.values());
+    }
+
+    /** The sources that have been parsed so far. */
+    Map<String, JsonSource> sources() {
+        return sources;
+    }
+
+    private static JsonRequest request(String name, ProfileNode node) {
+        Layers.checkName(name, node);
+        node.allowOnly("path", "port", "body", "statuses", "every");
+        long port = node.has("port") ? node.get("port").wholeNumber() : 0;
+        if (node.has("port") && (port < 1 || port > MAX_PORT)) {
+            throw node.get("port").invalid("a port from 1 to " + MAX_PORT);
+        }
+        return new JsonRequest(
+                name,
+                ProfileFile.path(node.get("path")),
+                (int) port,
+                node.has("body") ? body(node.get("body")) : null,
+                node.has("statuses")
+                        ? node.get("statuses").nonEmpty().items().stream()
+                                .map(RequestParser::status)
+                                .collect(Collectors.toSet())
+                        : Set.of(200),
+                node.has("every") ? age(node.get("every")) : null);
+    }
+
+    private static String body(ProfileNode node) {
+        if (node.isMap()
+                || node.isList()
+                || JsonResponse.of(200, StandardCharsets.UTF_8.encode(node.text()))
+                        .json()
+                        .isMissingNode()) {
+            throw node.invalid("JSON text in single quotes");
+        }
+        return node.text();
+    }
+
+    private static int status(ProfileNode node) {
+        long status = node.wholeNumber();
+        if (status < 200 || status > 599 || PageFormat.NONE.refusal((int) status) != null) {
+            throw node.invalid("an HTTP status from 200 to 599, except a redirect, 401 and 403");
+        }
+        return (int) status;
+    }
+
+    private static Duration age(ProfileNode node) {
+        Duration age = node.duration();
+        if (age.toMillis() < 100 || age.compareTo(MAX_AGE) > 0) {
+            throw node.invalid("a duration from 100ms to 10m");
+        }
+        return age;
+    }
+
+    /** The name of the request that an entry refers to. */
+    String requestOf(ProfileNode entry) {
+        return entry.get("request").oneOf(requests.keySet(), "request");
+    }
+
+    /** How old the value of an entry may be. A background response is replaced within its interval and a deadline as long. */
+    Duration maxAge(ProfileNode entry) {
+        Duration every = entry.has("request")
+                ? Objects.requireNonNull(requests.get(requestOf(entry))).every()
+                : null;
+        return Stream.of("refreshed-every", "expires-after")
+                .filter(entry::has)
+                .map(key -> age(entry.get(key)))
+                .reduce(every == null ? Duration.ZERO : every.multipliedBy(2), Duration::plus);
+    }
+
+    /** Registers the number that an entry selects, and returns the name of its sample. */
+    String number(ProfileNode entry) {
+        return register(new JsonSource(requestOf(entry), !entry.has("field"), field(entry), false));
+    }
+
+    /** Registers the id that an entry selects, and returns the name of its sample. */
+    String id(ProfileNode entry) {
+        entry.allowOnly("request", "field");
+        return register(new JsonSource(requestOf(entry), false, field(entry.get("field")), true));
+    }
+
+    private String register(JsonSource source) {
+        sources.put(source.name(), source);
+        return source.name();
+    }
+
+    /** Parses a pointer, or a mapping with a {@code field} and a test. The caller checks its keys. */
+    static JsonField field(ProfileNode entry) {
+        if (!entry.isMap()) {
+            return new JsonField(pointer(entry), JsonField.Test.VALUE, List.of(), 0, Double.NaN);
+        }
+        List<JsonField.Test> tests = new ArrayList<>(COMPARISONS.stream()
+                .filter(test -> entry.keys().contains(test.word()))
+                .toList());
+        if (entry.get("how").oneOf(List.of(How.VALUE, How.PRESENT), How.VALUE) == How.PRESENT) {
+            tests.add(JsonField.Test.PRESENT);
+        }
+        if (tests.size() > 1) {
+            throw entry.invalid("more than one comparison", "one of equals, not-equals, above, below and how: present");
+        }
+        JsonField.Test test = tests.isEmpty() ? JsonField.Test.VALUE : tests.get(0);
+        ProfileNode operand = entry.get(test.word());
+        return new JsonField(
+                entry.has("field") ? pointer(entry.get("field")) : JsonPointer.empty(),
+                test,
+                test == JsonField.Test.EQUALS || test == JsonField.Test.NOT_EQUALS
+                        ? operand.nonEmpty().items().stream()
+                                .map(ProfileNode::textOrEmpty)
+                                .toList()
+                        : List.of(),
+                test == JsonField.Test.ABOVE || test == JsonField.Test.BELOW ? operand.number() : 0,
+                entry.has("missing") ? entry.get("missing").number() : Double.NaN);
+    }
+
+    static JsonPointer pointer(ProfileNode node) {
+        if (!node.textOrEmpty().matches("(/[^/\\p{Cntrl}]*)*")) {
+            throw node.invalid("a JSON Pointer such as /stats/raft/state");
+        }
+        return JsonPointer.compile(node.textOrEmpty());
+    }
+}

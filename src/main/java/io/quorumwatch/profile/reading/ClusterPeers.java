@@ -1,0 +1,157 @@
+package io.quorumwatch.profile.reading;
+
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.definition.PeerTable;
+import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.profile.definition.Source;
+import io.quorumwatch.source.scrape.Look;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Completes each reading with what only the other members' scrapes can show: the member list, derived links and proven lag. */
+final class ClusterPeers {
+
+    /** What a scrape says about the member's peers. Null means that it says nothing. */
+    record Result(
+            @Nullable Map<String, Boolean> links, @Nullable List<MemberStatus.Peer> members) {}
+
+    private final Profile profile;
+    private final PeerNames names;
+    private final Map<String, Follower> members = new TreeMap<>();
+    private final LeaderLinks links;
+    private final LeaderClaims claims;
+    private final ProvenLag lag;
+    private final Duration pollEvery;
+
+    /** The latest member list. It outlasts its leader, because it matters most when there is none. */
+    private @Nullable List<MemberStatus.Peer> listed;
+
+    private ClusterPeers(Profile profile, ClusterConfig cluster, PeerNames names, Duration maxAge) {
+        this.profile = profile;
+        this.names = names;
+        Topology topology = profile.catalogue().topology();
+        pollEvery = cluster.pollEvery();
+        links = new LeaderLinks(members, this::idOf, topology, ClusterTerms.of(cluster, 0));
+        claims = new LeaderClaims(topology != Topology.EXTERNAL);
+        lag = new ProvenLag(maxAge.plus(pollEvery.multipliedBy(6)).plus(cluster.scrapeTimeout()));
+    }
+
+    /** Null for a mesh without peers tables or stale sources, whose readings need nothing from each other. */
+    static @Nullable ClusterPeers of(Profile profile, ClusterConfig cluster, PeerNames names) {
+        Duration maxAge = Stream.concat(
+                        Stream.of(profile.signals(), profile.groupSignals())
+                                .flatMap(section -> section.values().stream())
+                                .flatMap(List::stream)
+                                .map(Source::maxAge),
+                        profile.json().peers().stream().map(PeerTable::maxAge))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+        boolean needed = !maxAge.isZero()
+                || !profile.json().peers().isEmpty()
+                || profile.catalogue().topology() != Topology.MESH;
+        return needed ? new ClusterPeers(profile, cluster, names, maxAge) : null;
+    }
+
+    void change(List<String> group) {
+        members.keySet().retainAll(group);
+        group.forEach(name -> members.computeIfAbsent(name, unused -> new Follower()));
+        claims.keepOnly(members.keySet());
+    }
+
+    /** Forgets everything that has a timestamp. */
+    void startOver() {
+        members.replaceAll((name, known) -> new Follower());
+        claims.keepOnly(Set.of());
+    }
+
+    LeaderClaims claims() {
+        return claims;
+    }
+
+    void failed(Look scrape) {
+        Follower member = members.get(scrape.member().name());
+        if (member != null) {
+            member.failed(scrape);
+        }
+    }
+
+    /**
+     * Takes in a successful scrape, and adds {@code bonds} and {@link Signals#PROVEN_LAG} to its signals where they are derived.
+     *
+     * @param staleIndex the member's commit index, if it is not current and therefore not among the signals
+     */
+    Result read(Look scrape, PageIndex page, Signals.Builder signals, PeerReport.@Nullable Cell staleIndex) {
+        String name = scrape.member().name();
+        Follower member = members.get(name);
+        if (member == null) {
+            return new Result(null, null);
+        }
+        Instant now = scrape.answeredAt();
+        member.scraped(signals.build(), now);
+        member.report = PeerReport.of(
+                profile.json().peers(), scrape, page, member.signals.isTrue(Signal.LEADS), member.tookOver);
+        Follower leader = links.leader(now);
+        List<MemberStatus.Peer> own = member.report.members();
+        if (own != null && (listed == null || member.equals(leader))) {
+            listed = own;
+        }
+        if (leader != null) {
+            signals.set(Signals.PROVEN_LAG, provenLag(scrape, member, leader, staleIndex));
+        }
+        return new Result(links(name, member, signals, now), own == null ? listed : own);
+    }
+
+    private @Nullable Map<String, Boolean> links(String name, Follower member, Signals.Builder signals, Instant now) {
+        Map<String, Boolean> derived;
+        if (profile.catalogue().topology() == Topology.MESH) {
+            Map<String, Boolean> health = member.report.health();
+            health.remove(idOf(name));
+            if (health.isEmpty() || profile.links() != null) {
+                return null;
+            }
+            derived = names.byName(health);
+        } else {
+            derived = links.of(name, listed, now);
+        }
+        signals.set(Signal.BONDS, derived == null ? Double.NaN : Collections.frequency(derived.values(), true));
+        return derived == null ? Map.of() : derived;
+    }
+
+    /** {@code NaN} if both indexes are current, because the rules compare those themselves. */
+    private double provenLag(Look scrape, Follower member, Follower leader, PeerReport.@Nullable Cell staleIndex) {
+        double current = member.signals.get(Signal.COMMIT_INDEX);
+        PeerReport.Cell index = Double.isNaN(current) ? staleIndex : new PeerReport.Cell(current, scrape.askedAt());
+        if (index == null) {
+            index = leader.report.index(idOf(scrape.member().name()));
+        }
+        if (member.equals(leader)) {
+            lag.leaderHad(scrape.member().name(), index == null ? Double.NaN : index.value(), scrape.answeredAt());
+        }
+        if (index == null || (!Double.isNaN(current) && leader.signals.has(Signal.COMMIT_INDEX))) {
+            return Double.NaN;
+        }
+        // A follower's acknowledgement needs time to arrive.
+        return member.equals(leader)
+                ? 0
+                : lag.of(new PeerReport.Cell(index.value(), index.asOf().minus(pollEvery)));
+    }
+
+    /** Until a member has shown its id, its configured name stands in. */
+    private String idOf(String member) {
+        return Objects.requireNonNullElse(names.identityOf(member), member);
+    }
+}
