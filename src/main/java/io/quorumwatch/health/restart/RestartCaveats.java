@@ -31,7 +31,7 @@ public final class RestartCaveats {
 
     /** "Restart" as an instruction, with the word that follows it. */
     private static final Pattern INSTRUCTION = Pattern.compile(
-            "(?i)(?<!\\b(?:not|never|you|a|the|each|every|its|rolling|scheduled|systemctl) )(?<![-`|\"])\\brestart (\\S+)");
+            "(?i)(?=restart )(?<!\\b(?:not|never|you|a|the|each|every|its|rolling|scheduled|systemctl) )(?<![-`|\"])\\brestart (\\S+)");
 
     private static final Pattern OTHERS = Pattern.compile("The same applies to (.*?)\\.(?: |$)");
     private static final Pattern UNNAMED = Pattern.compile("it|them|that|the|each|every|all|one|both");
