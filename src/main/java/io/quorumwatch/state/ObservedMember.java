@@ -33,7 +33,7 @@ public final class ObservedMember {
     private final MemberConfig config;
     private final @Nullable MemberReading latest;
     private final Successes successes;
-    private final @Nullable Instant failingSince;
+    private final Connectivity connectivity;
     private final int failures;
 
     /** The part that a failed scrape leaves unchanged. */
@@ -42,32 +42,34 @@ public final class ObservedMember {
             @Nullable MemberReading previous,
             Instant staleAt,
             Lifecycle lifecycle,
+            Participation participation,
             AddressHistory address) {
 
-        static final Successes NONE = new Successes(null, null, Instant.MIN, Lifecycle.NONE, AddressHistory.NONE);
+        static final Successes NONE =
+                new Successes(null, null, Instant.MIN, Lifecycle.NONE, Participation.NONE, AddressHistory.NONE);
     }
 
     ObservedMember(MemberConfig config) {
-        this(config, null, Successes.NONE, null, 0);
+        this(config, null, Successes.NONE, Connectivity.NONE, 0);
     }
 
     private ObservedMember(
             MemberConfig config,
             @Nullable MemberReading latest,
             Successes successes,
-            @Nullable Instant failingSince,
+            Connectivity connectivity,
             int failures) {
         this.config = config;
         this.latest = latest;
         this.successes = successes;
-        this.failingSince = failingSince;
+        this.connectivity = connectivity;
         this.failures = failures;
     }
 
     ObservedMember with(MemberReading reading, Duration staleAfter) {
         if (!reading.seen()) {
-            Instant since = failingSince == null ? reading.askedAt() : failingSince;
-            return new ObservedMember(config, reading, successes, since, failures + (reading.extra() ? 0 : 1));
+            return new ObservedMember(
+                    config, reading, successes, connectivity.with(reading), failures + (reading.extra() ? 0 : 1));
         }
         Instant at = reading.answeredAt();
         MemberReading previous = successes.last();
@@ -76,7 +78,12 @@ public final class ObservedMember {
         Lifecycle lifecycle = lifecycle().with(previous, usable, reachable(at));
         Instant staleAt = at.plus(staleAfter).plusMillis(1);
         return new ObservedMember(
-                config, usable, new Successes(usable, previous, staleAt, lifecycle, address), null, 0);
+                config,
+                usable,
+                new Successes(
+                        usable, previous, staleAt, lifecycle, participation().with(usable), address),
+                connectivity.with(usable),
+                0);
     }
 
     /** Whether both scrapes succeeded, and show the same process in the same role with the same links. */
@@ -145,6 +152,16 @@ public final class ObservedMember {
         return last == null ? null : last.linkTo(peer.name(), peer.lastSuccess());
     }
 
+    /** Like {@link #linkTo}, but null if the latest scrape failed. */
+    public @Nullable Boolean currentLinkTo(ObservedMember peer) {
+        return up() ? linkTo(peer) : null;
+    }
+
+    /** The value in the latest scrape; NaN if that failed. */
+    public double current(Signal signal) {
+        return up() ? signals().get(signal) : Double.NaN;
+    }
+
     /** How much a counter grew between the last two successful scrapes; 0 if unknown or across a restart. */
     public double increase(Signal counter) {
         MemberReading last = lastSuccess();
@@ -161,9 +178,14 @@ public final class ObservedMember {
         return latest != null && latest.seen();
     }
 
+    /** Whether the latest scrape proved that no process listens. */
+    public boolean stopped() {
+        return latest != null && latest.provesProcessGone();
+    }
+
     /** Tolerates failed scrapes until {@link #staleAt()}, except for a refused connection. */
     public Reachability reachability(Instant now) {
-        if (latest != null && latest.provesProcessGone()) {
+        if (stopped()) {
             return Reachability.REFUSED;
         }
         return now.isBefore(staleAt()) ? Reachability.REACHABLE : Reachability.UNKNOWN;
@@ -191,7 +213,16 @@ public final class ObservedMember {
 
     /** Since when every scrape has failed; null if the latest one succeeded. */
     public @Nullable Instant failingSince() {
-        return failingSince;
+        Connectivity.Failing failing = connectivity.failing();
+        return failing == null ? null : failing.since();
+    }
+
+    public Connectivity connectivity() {
+        return connectivity;
+    }
+
+    public Participation participation() {
+        return successes.participation();
     }
 
     public Lifecycle lifecycle() {

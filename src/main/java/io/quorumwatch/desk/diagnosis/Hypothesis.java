@@ -2,9 +2,9 @@ package io.quorumwatch.desk.diagnosis;
 
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.desk.evidence.Episodes;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.Episodes;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,9 +1,11 @@
 package io.quorumwatch.desk.evidence;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** How a committee began, as far as it was seen: when nobody was there, whether it split, and whether it came together. Pure. */
@@ -41,7 +43,9 @@ public final class Beginning {
 
             told += Double.isNaN(leads) ? 0 : 1;
             somebodyAnswers |= member.answers();
-            nobodyLedYet &= member.gone() || member.signal(Signal.IN_GROUP) == 0 || member.awaitsFirstLeader();
+            nobodyLedYet &= member.gone()
+                    || member.signal(Signal.IN_GROUP) == 0
+                    || shows(member, MemberReading::awaitsFirstLeader);
         }
         if (nobodyLedYet) {
             // Nobody is there, or nobody who is has had a leader yet: what comes is a start. Whoever cannot be seen may
@@ -90,13 +94,18 @@ public final class Beginning {
         boolean committed = false;
         for (MemberCase member : committee) {
             double entries = member.signal(Signal.COMMIT_INDEX);
-            if (!member.hasDoneLittle()) {
+            if (!shows(member, MemberReading::hasDoneLittle)) {
                 return false;
             }
             leadsWithoutCommit |= member.signal(Signal.LEADS) == 1 && Double.isNaN(entries);
             committed |= entries > 0;
         }
         return leadsWithoutCommit && committed;
+    }
+
+    private static boolean shows(MemberCase member, Predicate<MemberReading> test) {
+        MemberReading reading = member.page();
+        return reading != null && member.answers() && test.test(reading);
     }
 
     private static double newest(List<MemberCase> committee, Signal counter) {
@@ -180,8 +189,8 @@ public final class Beginning {
     private static boolean allBeganInView(CaseFile file) {
         int began = 0;
         for (MemberCase member : file.committee()) {
-            if (member.port().answeredEver()) {
-                if (!member.port().beganInView()) {
+            if (member.page() != null) {
+                if (!member.observed().connectivity().startObserved()) {
                     return false;
                 }
                 began++;

@@ -36,11 +36,6 @@ public final class LastLook {
         return reading == null ? null : reading.failureText();
     }
 
-    /** Whether it is known that the process does not listen. */
-    boolean provesProcessGone() {
-        return reading != null && reading.provesProcessGone();
-    }
-
     /** Whether something answers in the member's place, and gives no page that can be read: then we are not the ones who cannot see. */
     public boolean isUnusable() {
         ScrapeFailure failure = failure();

@@ -59,7 +59,7 @@ public final class LogWitness {
     }
 
     /** Whether the log itself says it, and not the follower of the log. */
-    static boolean isLine(LogEvent event) {
+    private static boolean isLine(LogEvent event) {
         return event.kind() != EventKind.LOG_FOLLOWED && event.kind() != EventKind.LOG_LOST;
     }
 

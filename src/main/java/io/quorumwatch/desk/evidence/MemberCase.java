@@ -5,86 +5,44 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.state.ClusterHistory;
+import io.quorumwatch.state.Connectivity;
+import io.quorumwatch.state.MemberHistory;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What is remembered of one member. */
+/** The evidence about one member: a view of its {@link MemberHistory}, and the latest log events by or about it. */
 public final class MemberCase {
 
-    private ObservedMember observed;
-    private boolean inCommittee;
+    private final ClusterHistory cluster;
+    private final MemberHistory history;
     private final LastEvents events = new LastEvents();
-    private final Membership membership = new Membership();
-    private final Starts starts = new Starts();
-    private final RecentTimes breaks = new RecentTimes();
-    private final Episodes interruptions = new Episodes();
-    private final LeaderContact leaderContact = new LeaderContact();
-    private final Refusals refusals = new Refusals();
     private final LogWitness log = new LogWitness();
-    private final Outage outage = new Outage();
-    private final Recovery recovery = new Recovery();
-    private final ActivityGap activity = new ActivityGap();
-    private final Port port = new Port();
+    private boolean loggedUpBeforeScrape;
 
-    private final IndexMotion index = new IndexMotion();
-
-    private @Nullable Instant firstSeenAt;
-    private boolean saidUpBeforeALook;
-
-    MemberCase(ObservedMember observed) {
-        this.observed = observed;
+    MemberCase(ClusterHistory cluster, MemberHistory history) {
+        this.cluster = cluster;
+        this.history = history;
     }
 
-    void setInGroup(boolean inGroup) {
-        inCommittee = inGroup;
-    }
-
-    /** Remembers what the look said; returns whether it is other evidence than the last one was. */
-    boolean read(ObservedMember next, MemberReading reading) {
-        MemberReading before = observed.latest();
-        saidUpBeforeALook |= events.saidUpBefore(reading.askedAt());
-        membership.read(reading);
-        port.read(reading);
-        if (reading.seen()) {
-            activity.read(page(), reading, look().isSilent());
-            outage.ends(reading.answeredAt());
-            interruptions.end(reading.answeredAt());
-            answered(reading);
-        } else {
-            outage.failed(reading);
-            interruptions.begin(reading.askedAt());
-            recovery.isNotWhole();
-            if (before != null && before.seen()) {
-                breaks.add(reading.answeredAt());
-            }
-        }
-        observed = next;
-        return before == null || !LookEvidence.isSame(before, reading);
-    }
-
-    private void answered(MemberReading reading) {
-        MemberReading page = page();
-        Instant at = reading.answeredAt();
-        firstSeenAt = firstSeenAt == null ? at : firstSeenAt;
-        if (reading.restarted()) {
-            started(at);
-        }
-        double bonds = reading.signals().get(Signal.BONDS);
-        boolean bondsMoved = page != null
-                && page.signals().has(Signal.BONDS)
-                && bonds != page.signals().get(Signal.BONDS);
-        if (!Double.isNaN(bonds) && (bondsMoved || reading.restarted())) {
-            log.shouldTell(at);
+    /** Relates the log to a scrape that the history already contains. */
+    void scraped(MemberReading reading) {
+        loggedUpBeforeScrape |= events.saidUpBefore(reading.askedAt());
+        MemberReading previous = observed().previousSuccess();
+        double before = previous == null ? Double.NaN : previous.signals().get(Signal.BONDS);
+        double links = reading.signals().get(Signal.BONDS);
+        if (!Double.isNaN(links) && (reading.restarted() || (!Double.isNaN(before) && links != before))) {
+            log.shouldTell(reading.answeredAt());
         }
     }
 
     /**
-     * Its own log speaks.
+     * Records an event of the member's own log.
      *
-     * @param peer the peer that the line names, by its configured name where that is known; null when it names none
+     * @param peer the peer that the line names, by its configured name if that is known
      * @param aboutOther whether the line is about that peer, another member
      */
     public void hear(LogEvent event, @Nullable String peer, boolean aboutOther) {
@@ -93,92 +51,36 @@ public final class MemberCase {
             events.note(event);
         }
         log.hear(event);
-        outage.hear(event);
-        if (event.kind() == EventKind.NODE_UP) {
-            started(begunBy(event.at()));
-        } else if (event.kind() == EventKind.REFUSED_BY_PEER) {
-            refusals.add(event.at(), peer);
+        history.accept(event);
+        if (event.kind() == EventKind.REFUSED_BY_PEER) {
+            history.refusals().add(event.at(), peer);
         }
     }
 
-    /** Somebody else's log speaks of this member. */
+    /** Records an event about this member in another member's log. */
     void mentioned(LogEvent event) {
         events.note(event);
-        if (event.kind() == EventKind.PEER_REFUSED
-                || event.kind() == EventKind.TICKET_EXPIRED
-                || event.kind() == EventKind.SECRET_REFUSED) {
-            refusals.add(event.at(), event.member());
+        switch (event.kind()) {
+            case PEER_REFUSED, TICKET_EXPIRED, SECRET_REFUSED ->
+                history.refusals().add(event.at(), event.member());
+            default -> {}
         }
     }
 
-    /** A process writes that it is up when it can join: one that waits for its relay has answered without its group for long before. */
-    private Instant begunBy(Instant saysSo) {
-        Instant outside = membership.outsideSince();
-        Instant refused = port.refusedAt();
-        if (outside == null || !outside.isBefore(saysSo)) {
-            return saysSo;
-        }
-        return refused == null ? outside : Instants.later(outside, refused);
+    public MemberHistory history() {
+        return history;
     }
 
-    private void started(Instant at) {
-        MemberReading page = page();
-        starts.add(at, page == null ? null : page.answeredAt());
-        recovery.beginsAnew();
-        interruptions.clear();
-    }
-
-    /**
-     * A frozen or starved process still accepts connections, and its election timer stands still. So an interruption was the network's if
-     * no connection could be made and its peers lost the member too, or if the member returns in search of a leader.
-     */
-    void classifyInterruption(Instant at) {
-        boolean returned = at.equals(interruptions.endedAt());
-        if (returned
-                ? signal(Signal.HEARS_LEADER) == 0 && signal(Signal.BONDS) > 0
-                : look().reachesNobody() && outage.wasLost()) {
-            interruptions.blameNetwork();
-        }
-    }
-
-    public LeaderContact leaderContact() {
-        return leaderContact;
-    }
-
-    /** See {@link LeaderContact#fallsBehind}. */
-    public boolean fallsBehind(Instant now) {
-        return answers() && leaderContact.fallsBehind(now);
-    }
-
-    /** The times in which it did not respond to scrapes. */
-    public Episodes interruptions() {
-        return interruptions;
-    }
-
-    /** Whether it is back from a restart or an outage and may not have made all its links yet. */
-    public boolean isReconnecting(Instant now) {
-        Instant back = bondsAgainSince();
-        return back != null && now.isBefore(back.plus(MissingEdges.BONDS_AGAIN));
-    }
-
-    /** Takes its last page in as one among so many bonds: whether it came back from its last start, and its peers have taken it back. */
-    void compare(int allBonds, Duration settles) {
-        MemberReading page = page();
-        if (page == null || !answers()) {
-            return;
-        }
-        recovery.read(page, allBonds, settles);
-        if (page.signals().has(Signal.BONDS)) {
-            refusals.bonded(page.answeredAt(), recovery.wholeSince());
-        }
+    ObservedMember observed() {
+        return history.observed();
     }
 
     public String name() {
-        return observed.name();
+        return history.name();
     }
 
     public MemberConfig member() {
-        return observed.config();
+        return observed().config();
     }
 
     public String role() {
@@ -186,196 +88,157 @@ public final class MemberCase {
     }
 
     public boolean inCommittee() {
-        return inCommittee;
+        return cluster.group().contains(history);
     }
 
-    /** What the last look has brought. */
+    /** The result of the latest scrape. */
     public LastLook look() {
-        return new LastLook(observed.latest());
+        return new LastLook(observed().latest());
     }
 
+    /** Whether it has been scraped, successfully or not. */
     public boolean looked() {
-        return observed.latest() != null;
+        return observed().latest() != null;
     }
 
-    /** Whether the last look gave a page. */
+    /** Whether the latest scrape succeeded. */
     public boolean answers() {
-        return observed.up();
+        return observed().up();
     }
 
-    /** Since when it has not answered. */
-    @Nullable
-    public Instant failingSince() {
-        return observed.failingSince();
+    public @Nullable Instant failingSince() {
+        return observed().failingSince();
     }
 
-    /** What its peers show of it while it does not answer. */
     public Outage outage() {
-        return outage;
+        return new Outage(history.outage());
     }
 
-    /** Whether it is known that the process does not listen. */
+    /** Whether the latest scrape proved that no process listens. */
     public boolean gone() {
-        return look().provesProcessGone();
+        return observed().stopped();
     }
 
-    /**
-     * Whether it takes connections and says nothing, and has written its log meanwhile: before a look that it then did not answer
-     * either, for what wakes writes before it answers.
-     */
+    /** Whether it logged during an outage and then timed out again. A process that resumes logs before it responds. */
     public boolean worksSilently() {
         Instant asked = look().askedAt();
-        return look().isSilent() && asked != null && outage.wroteBefore(asked);
+        return look().isSilent() && asked != null && history.outage().loggedBefore(asked);
     }
 
-    /** How its log moves. */
-    IndexMotion index() {
-        return index;
+    /** Since when it has responded with a stuck index while a linked peer is ahead; null if it has not. */
+    public @Nullable Instant stuckSince() {
+        return answers() ? history.replication().stuckSince() : null;
     }
 
-    /** Since when it has answered while its log stands still and a peer's, to which it is linked, goes on; null when that is not so. */
-    @Nullable
-    public Instant stuckSince() {
-        return answers() ? index.stuckSince() : null;
-    }
-
-    /**
-     * Whether its process was ever there, as of the last look. Whoever comes up for the first time writes so before it is looked at again,
-     * and was not there when it did not answer.
-     */
+    /** Whether its process had ever run at the latest scrape. A start that was logged later does not explain that scrape. */
     public boolean everStarted() {
-        return page() != null || saidUpBeforeALook || (!looked() && events.saidUp());
+        return page() != null || loggedUpBeforeScrape || (!looked() && events.saidUp());
     }
 
-    /** Whether the process that is there now is known to have been up: it has answered since its port last refused, or its log says so. */
+    /** Whether the current process has responded or logged its start. */
     public boolean seenUp() {
-        Instant refused = port.refusedAt();
-        return port.answeredSinceRefusal() || (refused == null ? everStarted() : events.saidUpSince(refused));
+        Connectivity connectivity = observed().connectivity();
+        Instant refused = connectivity.refusedAt();
+        return connectivity.respondedSinceRefusal() || (refused == null ? everStarted() : events.saidUpSince(refused));
     }
 
-    /** Whether it responded again after this time, with counters that show that it was paused. */
+    /** See {@link MemberHistory#resumedAfter}. */
     public boolean resumedAfter(Instant time) {
-        return activity.resumedAfter(time);
+        return history.resumedAfter(time);
     }
 
-    /** What its port has shown. */
     public Port port() {
-        return port;
+        return new Port(observed().connectivity());
     }
 
-    /** Whether it had answered a look by then. */
+    /** Whether it had responded before this time. */
     public boolean seenBefore(Instant time) {
-        return firstSeenAt != null && firstSeenAt.isBefore(time);
+        Instant first = observed().connectivity().firstSuccessAt();
+        return first != null && first.isBefore(time);
     }
 
-    /** When it was seen to join, or to begin; null when it was there before the watch began. */
-    @Nullable
-    public Instant begunAt() {
-        Instant start = starts.times().last();
-        Instant joined = membership.joinedAt();
+    /** When it last started or joined; null if that was before monitoring began. */
+    public @Nullable Instant begunAt() {
+        Instant start = starts().last();
+        Instant joined = observed().lifecycle().joinedAt();
         return start == null ? joined : Instants.later(joined, start);
     }
 
-    /** From when on nothing that begins is its last start's doing any more; null while that may be. */
-    @Nullable
-    public Instant startOverAt() {
-        return recovery.overAt();
+    /** See {@link MemberHistory#settledAt}. */
+    public @Nullable Instant startOverAt() {
+        return history.settledAt();
     }
 
-    /** When it began anew. */
     public RecentTimes starts() {
-        return starts.times();
+        return RecentTimes.of(history.starts().times());
     }
 
-    /** See {@link Starts#lastSeenBeforeAStart}. */
-    @Nullable
-    public Instant lastSeenBeforeAStart(Instant after) {
-        return starts.lastSeenBeforeAStart(after);
+    /** See {@link io.quorumwatch.state.StartHistory#lastScrapeBeforeStart}. */
+    public @Nullable Instant lastSeenBeforeAStart(Instant after) {
+        return history.starts().lastScrapeBeforeStart(after);
     }
 
-    /** When it stopped answering. */
+    /** When it stopped responding. */
     public RecentTimes breaks() {
-        return breaks;
-    }
-
-    /** See {@link MemberReading#awaitsFirstLeader()}. */
-    boolean awaitsFirstLeader() {
-        MemberReading page = page();
-        return page != null && answers() && page.awaitsFirstLeader();
-    }
-
-    /** See {@link MemberReading#hasDoneLittle()}. */
-    boolean hasDoneLittle() {
-        MemberReading page = page();
-        return page != null && answers() && page.hasDoneLittle();
+        return RecentTimes.of(observed().connectivity().interruptions());
     }
 
     /** The value in the latest scrape; NaN if that failed. */
     public double signal(Signal signal) {
-        return answers() ? observed.signals().get(signal) : Double.NaN;
+        return observed().current(signal);
     }
 
-    @Nullable
-    public String group() {
-        MemberReading page = page();
-        return page == null ? null : page.group();
+    public @Nullable String group() {
+        MemberReading reading = page();
+        return reading == null ? null : reading.group();
     }
 
-    @Nullable
-    public String network() {
-        MemberReading page = page();
-        return page == null ? null : page.network();
+    public @Nullable String network() {
+        MemberReading reading = page();
+        return reading == null ? null : reading.network();
     }
 
-    /** Whether its peers said so at most this long ago, and have not taken it back among them since. */
+    /** Whether such an event was logged within this period, and its peers have not accepted the member since. */
     public boolean saidSincePeace(EventKind kind, Instant now, Duration within) {
         Instant at = events.last(kind);
-        return at != null && events.recently(kind, now, within) && !refusals.isOver(at);
+        return at != null
+                && events.recently(kind, now, within)
+                && !history.refusals().isSettledSince(at);
     }
 
-    /** When it came back, as long as it has not had all its bonds since; null when it has, or was never away. */
-    @Nullable
-    public Instant bondsAgainSince() {
-        Instant answered = outage.overAt();
-        Instant begun = starts().last();
-        Instant back = begun == null ? answered : Instants.later(answered, begun);
-        return back == null || membership.hadAllBondsSince(back) ? null : back;
+    /** See {@link MemberHistory#reconnectingSince}. */
+    public @Nullable Instant bondsAgainSince() {
+        return history.reconnectingSince();
     }
 
-    /** How it stands to its group and its bonds. */
     public Membership membership() {
-        return membership;
+        return new Membership(history);
     }
 
-    /** Whether it has answered without its group for so long, and its log does not show that it is in it all the same. */
+    /** Whether it has responded outside its group for this long, and its log does not show it taking part. */
     public boolean outsideFor(Duration length, Instant now) {
-        return membership.outsideFor(length, now) && !events.showPart(port.refusedAt());
+        return membership().outsideFor(length, now) && !events.showPart(port().refusedAt());
     }
 
-    /** What was last written by it, or about it by others. */
     public LastEvents events() {
         return events;
     }
 
-    /** How its peers refuse it. */
     public Refusals refusals() {
-        return refusals;
+        return new Refusals(history.refusals());
     }
 
-    /** Its last page; null before the first. */
-    @Nullable
-    public MemberReading page() {
-        return observed.lastSuccess();
+    /** The latest successful reading; null before the first. */
+    public @Nullable MemberReading page() {
+        return observed().lastSuccess();
     }
 
-    /** What its log can testify to. */
     public LogWitness log() {
         return log;
     }
 
-    /** Whether its page names this peer and says that the bond is up; null when it does not name it, or is not seen. */
-    @Nullable
-    public Boolean linkedTo(MemberCase peer) {
-        return answers() ? observed.linkTo(peer.observed) : null;
+    /** Whether it reports its link to the peer as up; null if it does not name the peer, or does not respond. */
+    public @Nullable Boolean linkedTo(MemberCase peer) {
+        return observed().currentLinkTo(peer.observed());
     }
 }

@@ -1,91 +1,63 @@
 package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.Signal;
+import io.quorumwatch.state.MemberHistory;
+import io.quorumwatch.state.Participation;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** How a member stands to its group and to its bonds, by the pages that it has shown. Pure. */
+/** A view of a member's {@link Participation}. */
 public final class Membership {
 
-    private boolean answers;
-    private @Nullable Instant inGroupFrom;
-    private @Nullable Instant joinedAt;
-    private @Nullable Instant outsideSince;
-    private @Nullable Instant noBondsSince;
-    private @Nullable Instant hadAllBondsAt;
-    private boolean bondedEver;
+    private Participation participation = Participation.NONE;
+    private Instant fullyLinkedAt = Instant.MIN;
+    private boolean up;
 
-    /** Remembers what the look said, also one that failed. */
+    public Membership() {}
+
+    Membership(MemberHistory history) {
+        participation = history.observed().participation();
+        fullyLinkedAt = history.fullyLinkedAt();
+        up = history.observed().up();
+    }
+
+    /** Advances this view alone by a scrape. */
     public void read(MemberReading reading) {
-        answers = reading.seen();
-        if (!answers) {
-            return;
-        }
-        Instant at = reading.answeredAt();
-        if (reading.signals().isTrue(Signal.IN_GROUP)) {
-            joinedAt = joinedAt == null && (outsideSince != null || reading.restarted()) ? at : joinedAt;
-            outsideSince = null;
-            inGroupFrom = inGroupFrom == null ? at : inGroupFrom;
-        } else {
-            joinedAt = null;
-            outsideSince = outsideSince == null ? at : outsideSince;
-        }
-        double bonds = reading.signals().get(Signal.BONDS);
-        bondedEver |= bonds > 0 || reading.links().containsValue(true);
-        noBondsSince = bonds == 0 ? (noBondsSince == null ? at : noBondsSince) : null;
+        up = reading.seen();
+        participation = up ? participation.with(reading) : participation;
     }
 
-    /** Whether it has been seen with its group. */
     public boolean everInGroup() {
-        return inGroupFrom != null;
+        return participation.firstInGroupAt() != null;
     }
 
-    /** When it was seen to join; null when it was there before the watch began, or is not. */
-    @Nullable
-    Instant joinedAt() {
-        return joinedAt;
+    /** Since when the member has responded without being in its group; null if it does not. */
+    public @Nullable Instant outsideSince() {
+        return up ? participation.outsideSince() : null;
     }
 
-    /** Since when it has answered without its group; null when it does not. */
-    @Nullable
-    public Instant outsideSince() {
-        return answers ? outsideSince : null;
-    }
-
-    /** Whether it has answered without its group for so long. */
     public boolean outsideFor(Duration length, Instant now) {
         Instant since = outsideSince();
-        return since != null && Duration.between(since, now).compareTo(length) >= 0;
+        return since != null && !now.isBefore(since.plus(length));
     }
 
     public boolean everBonded() {
-        return bondedEver;
+        return participation.everLinked();
     }
 
-    /** Since when it has answered without a bond; null when it does not. */
-    @Nullable
-    public Instant noBondsSince() {
-        return answers ? noBondsSince : null;
+    /** Since when it has responded without any link; null if it does not. */
+    public @Nullable Instant noBondsSince() {
+        return up ? participation.unlinkedSince() : null;
     }
 
-    /** It has bonds to all that have been seen with the group by this time. */
-    void hasAllBonds(Instant at) {
-        hadAllBondsAt = at;
-    }
-
-    /** Whether it has had bonds to all of them at some time after this. */
-    boolean hadAllBondsSince(Instant time) {
-        return hadAllBondsAt != null && hadAllBondsAt.isAfter(time);
-    }
-
-    /** Whether both have had all their bonds while the other was there, since the watch began; so they had one to each other. */
+    /** Whether each had all its links after the other joined, which proves that they were linked. */
     public boolean wasBondedTo(Membership peer) {
-        return hadAllBondsWith(peer) && peer.hadAllBondsWith(this);
+        return wasFullyLinkedWith(peer) && peer.wasFullyLinkedWith(this);
     }
 
-    private boolean hadAllBondsWith(Membership peer) {
-        return peer.inGroupFrom != null && hadAllBondsSince(peer.inGroupFrom);
+    private boolean wasFullyLinkedWith(Membership peer) {
+        Instant joined = peer.participation.firstInGroupAt();
+        return joined != null && fullyLinkedAt.isAfter(joined);
     }
 }

@@ -2,6 +2,8 @@ package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.state.MemberHistory;
+import io.quorumwatch.state.MissingLinks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class MissingEdges {
 
     /** Members bond again within 67.5 s (facts/mosaik.md 3.4): who is alone in missing for longer is no remainder. */
-    public static final Duration BONDS_AGAIN = Duration.ofSeconds(70);
+    public static final Duration BONDS_AGAIN = MemberHistory.RECONNECT_TIME;
 
     /** What is said once may be of two pages of different times; a judge says it again in 5 s if it is so. */
     private static final Duration A_HEARTBEAT = Duration.ofSeconds(4);
@@ -29,7 +31,7 @@ public final class MissingEdges {
     private static final Duration OTHERS_FOLLOW = Duration.ofSeconds(6);
 
     private final Set<String> missing = new HashSet<>();
-    private LackingPages pages = LackingPages.NONE;
+    private MissingLinks pages = MissingLinks.NONE;
     private Set<String> ends = Set.of();
     private @Nullable Instant lackedAt;
     private Duration lackedFor = Duration.ZERO;
@@ -90,10 +92,10 @@ public final class MissingEdges {
 
     /** Takes in what the pages show at present. */
     public void look(List<MemberCase> committee, Instant at) {
-        pages = LackingPages.of(committee);
-        if (pages.severalLinks()) {
+        pages = MissingLinks.among(committee.stream().map(MemberCase::observed).toList());
+        if (pages.several()) {
             isNotAlone();
-        } else if (!pages.none()) {
+        } else if (!pages.members().isEmpty()) {
             isAlone(pages.members(), at);
         } else if (lackedAt != null && sees(committee, ends)) {
             // A link that comes and goes is counted on; one that has been back for long is forgotten.
@@ -106,7 +108,7 @@ public final class MissingEdges {
 
     /** Whether something is missing by the last pages, or was shortly before: then time alone tells. */
     boolean isCounting() {
-        return lackedAt != null || !pages.none();
+        return lackedAt != null || !pages.members().isEmpty();
     }
 
     private void isNotAlone() {
@@ -139,13 +141,13 @@ public final class MissingEdges {
 
     /** Whether the pages show more than one link missing at present. */
     public boolean areSeveralOnPages() {
-        return pages.severalLinks();
+        return pages.several();
     }
 
     /** Who surely has no link to any other by the pages; null when nobody is known to. */
     @Nullable
     public String aloneOnPages() {
-        return pages.alone();
+        return pages.isolated();
     }
 
     /**

@@ -4,15 +4,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** When something happened in the last half hour, the newest {@value #MOST} times at most. */
 public final class RecentTimes {
 
     private static final Duration WINDOW = Duration.ofMinutes(30);
-    static final int MOST = 64;
+    private static final int MOST = 64;
 
     private final Deque<Instant> times = new ArrayDeque<>();
+
+    static RecentTimes of(List<Instant> oldestFirst) {
+        RecentTimes recent = new RecentTimes();
+        oldestFirst.forEach(recent::add);
+        return recent;
+    }
 
     public void add(Instant at) {
         times.addLast(at);

@@ -1,73 +1,43 @@
 package io.quorumwatch.desk.evidence;
 
-import io.quorumwatch.catalogue.RefusedAttempts;
-import io.quorumwatch.time.Instants;
-import java.time.Duration;
+import io.quorumwatch.state.RefusalHistory;
 import java.time.Instant;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** How a member was refused by its peers since it was last at peace with them, by their logs or its own. */
+/** A view of a member's {@link RefusalHistory}. */
 public final class Refusals {
 
-    /** Refused members try again at the latest after 67.5 s (facts/mosaik.md 3.4); what is older than twice that is over. */
-    private static final Duration STAND = Duration.ofSeconds(150);
+    private final RefusalHistory history;
 
-    private static final int MOST_PEERS = 64;
+    public Refusals() {
+        this(new RefusalHistory());
+    }
 
-    /** Pages may show the bonds as they were for so long after a refusal. */
-    private static final Duration BONDS_SHOW = Duration.ofSeconds(10);
+    Refusals(RefusalHistory history) {
+        this.history = history;
+    }
 
-    private final SortedSet<String> by = new TreeSet<>();
-    private @Nullable Instant last;
-
-    /** When it was last seen to have had all its bonds for a while. */
-    private @Nullable Instant bondedAt;
-
-    private RefusedAttempts attempts = new RefusedAttempts();
-
-    /**
-     * A line says that it was refused.
-     *
-     * @param peer by whom; null when that is not known
-     */
     public void add(Instant at, @Nullable String peer) {
-        if (last != null && (at.isAfter(last.plus(STAND)) || isOver(last))) {
-            attempts = new RefusedAttempts();
-            by.clear();
-        }
-        last = Instants.later(last, at);
-        attempts.add(at);
-        if (peer != null && by.size() < MOST_PEERS) {
-            by.add(peer);
-        }
+        history.add(at, peer);
     }
 
-    /** It has had all its bonds since then. */
-    void bonded(Instant at, @Nullable Instant since) {
-        if (since != null && !at.isBefore(since.plus(BONDS_SHOW))) {
-            bondedAt = at;
-        }
-    }
-
-    /** Whether what was said of it then is over: its peers have taken it back, as its bonds show long enough afterwards. */
+    /** Whether the peers have accepted the member since a complaint that was logged at this time. */
     public boolean isOver(Instant said) {
-        return bondedAt != null && !bondedAt.isBefore(said.plus(BONDS_SHOW));
+        return history.isSettledSince(said);
     }
 
-    /** Whether it is refused at present. */
+    /** Whether it is being refused, or was until so recently that symptoms may remain. */
     public boolean stand(Instant now) {
-        return last != null && !last.isBefore(now.minus(STAND)) && !isOver(last);
+        return now.isBefore(history.lastAt().plus(RefusalHistory.MEMORY)) && !isOver(history.lastAt());
     }
 
-    /** How often, whatever the number of lines about it. */
     public int attempts() {
-        return attempts.count();
+        return history.attempts();
     }
 
-    /** By whom. */
+    /** The peers that refused it. */
     public SortedSet<String> by() {
-        return by;
+        return history.peers();
     }
 }

@@ -1,9 +1,6 @@
 /**
- * What is remembered of one cluster to find out why something is wrong: what a person would look up.
- *
- * <p>The {@link io.quorumwatch.desk.evidence.CaseFile} takes in looks, lines of logs and verdicts, and answers in the words of the
- * runbook: who answers and how, who began anew and when, who refuses whom, which links are missing, which conditions stand. It concludes
- * nothing; what cannot be seen is {@link io.quorumwatch.desk.evidence.Truth#UNKNOWN}. Pure, and bounded by members and conditions.
+ * The evidence that a {@link io.quorumwatch.desk.diagnosis.Diagnosis} reads, under its released names. It holds only the types of that API;
+ * member history belongs to {@link io.quorumwatch.state}. What cannot be observed is {@link io.quorumwatch.desk.evidence.Truth#UNKNOWN}.
  */
 @NullMarked
 package io.quorumwatch.desk.evidence;

@@ -6,11 +6,9 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
-import io.quorumwatch.desk.evidence.Bonds;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.desk.evidence.Removal;
 import io.quorumwatch.desk.evidence.Truth;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,11 +61,11 @@ final class AbsenceDiagnosis implements Diagnosis {
                     Truth.UNKNOWN,
                     () -> "whether " + name + " has stopped or is only unreachable (no peer reports on it)"));
         }
-        boolean kept = Bonds.keptTo(file, member, now);
+        boolean kept = PeerFacts.keptTo(file, member, now);
         // Who was missing from the beginning and comes up is among its peers a moment before its own page is looked at
         // again.
         boolean comes =
-                !member.everStarted() && file.beginning().seen(file) && Bonds.shownTo(file, member) != Truth.FALSE;
+                !member.everStarted() && file.beginning().seen(file) && PeerFacts.shownTo(file, member) != Truth.FALSE;
         if (kept || comes) {
             required.add(new Fact(
                     Truth.UNKNOWN,
@@ -76,16 +74,16 @@ final class AbsenceDiagnosis implements Diagnosis {
                                     ? "its peers have kept their " + file.term("links") + " to it"
                                     : "peers report " + file.term("links") + " to it")));
         }
-        boolean tooEarly = wasThere.isTrue() && Bonds.keptSoFar(file, member, now);
+        boolean tooEarly = wasThere.isTrue() && PeerFacts.keptSoFar(file, member, now);
         if (tooEarly) {
             // That it ran before tells nothing of a page that alone is gone.
             required.add(wasThere);
         }
-        List<Fact> supporting = new ArrayList<>(List.of(tooEarly ? Bonds.peersWillTell(file, member) : wasThere));
+        List<Fact> supporting = new ArrayList<>(List.of(tooEarly ? PeerFacts.awaitsTimeout(file, member) : wasThere));
         if (member.inCommittee() && file.plan().timing(Condition.BOND_MISSING) != null) {
-            supporting.add(Bonds.lostTo(file, member));
+            supporting.add(PeerFacts.lostTo(file, member));
         }
-        Truth removed = Removal.of(file, member);
+        Truth removed = PeerFacts.removed(file, member);
         if (removed == Truth.TRUE) {
             supporting.add(
                     new Fact(Truth.TRUE, () -> name + " was removed from the cluster: the leader no longer lists it"));
@@ -110,7 +108,7 @@ final class AbsenceDiagnosis implements Diagnosis {
 
     private static Fact runsElsewhere(CaseFile file, MemberCase member) {
         return Fact.of(
-                Bonds.backTo(member),
+                PeerFacts.backTo(member),
                 () -> "all peers have " + file.term("links") + " to " + member.name() + " again",
                 () -> "not all peers have " + file.term("links") + " to " + member.name() + " again");
     }
@@ -123,7 +121,7 @@ final class AbsenceDiagnosis implements Diagnosis {
         boolean outside = member.inCommittee()
                 && member.outsideFor(ProcessFacts.JOINS_WITHIN, now)
                 && !member.membership().everBonded();
-        Truth shown = Bonds.shownTo(file, member);
+        Truth shown = PeerFacts.shownTo(file, member);
         boolean never = absent || outside;
         // Of whom the committee began without, some peers show bonds a moment before it answers: it only comes up now.
         boolean comes = absent && begun && shown == Truth.UNKNOWN;

@@ -8,7 +8,6 @@ import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.desk.evidence.Removal;
 import io.quorumwatch.desk.evidence.Truth;
 import java.util.Collection;
 import java.util.Comparator;
@@ -53,7 +52,7 @@ final class CauseGraph {
                 && cause.equals(Cause.MEMBER_STOPPED)
                 && member.name().equals(symptom.subject())) {
             // A removed member exits at every start.
-            return Removal.of(file, member) == Truth.TRUE || explains(cause, condition);
+            return PeerFacts.removed(file, member) == Truth.TRUE || explains(cause, condition);
         }
         if (!explains(cause, condition)) {
             return false;

@@ -10,6 +10,7 @@ import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.MissingEdges;
 import io.quorumwatch.incident.diagnosis.Candidate.Status;
+import io.quorumwatch.state.MemberHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -90,7 +91,7 @@ final class EstablishedCause {
         MemberCase member = file.member(best.id().subject());
         boolean ended = present == null || present.isNotSo() || present.reach().ended();
         boolean unreachable = member != null && member.looked() && !member.answers();
-        List<String> cutOff = recoveredAt == null && best.reach().inNetwork() ? file.awaitingEntries() : List.of();
+        List<String> cutOff = recoveredAt == null && best.reach().inNetwork() ? awaitingEntries(file) : List.of();
         if (recoveredAt == null && ended && !unreachable && cutOff.isEmpty()) {
             recoveredAt = now;
         }
@@ -182,5 +183,13 @@ final class EstablishedCause {
     /** Its position in the last review. */
     int rank() {
         return rank;
+    }
+
+    /** The responding members that have received no entries since a network fault cut them off. */
+    private static List<String> awaitingEntries(CaseFile file) {
+        return file.history().group().stream()
+                .filter(member -> member.observed().up() && member.replication().awaitsEntries())
+                .map(MemberHistory::name)
+                .toList();
     }
 }

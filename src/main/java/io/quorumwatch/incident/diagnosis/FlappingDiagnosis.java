@@ -4,11 +4,12 @@ import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.desk.evidence.Episodes;
 import io.quorumwatch.desk.evidence.Fact;
-import io.quorumwatch.desk.evidence.LinkHistory;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.Episodes;
+import io.quorumwatch.state.LinkHistory;
+import io.quorumwatch.state.MemberHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,13 +25,13 @@ final class FlappingDiagnosis implements Diagnosis {
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (MemberCase member : file.committee()) {
-            Episodes episodes = flapsOf(file, member, now);
+            Episodes episodes = flapsOf(file, member.history(), now);
             if (episodes != null) {
                 hypotheses.add(flapping(
                         member.name(), "the network of ", episodes, Step.of(Cause.LINK_FLAPPING, member), now));
             }
         }
-        for (LinkHistory link : file.links()) {
+        for (LinkHistory link : file.history().links()) {
             if (flaps(link, now)) {
                 Step step = Step.of(Cause.LINK_FLAPPING).with("link", link.name());
                 hypotheses.add(flapping(link.name(), "the link ", link.interruptions(), step, now));
@@ -43,12 +44,13 @@ final class FlappingDiagnosis implements Diagnosis {
     public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
         MemberCase member = file.member(other.subject());
         boolean replaced = switch (other.cause()) {
-            case Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED -> member != null && flapsOf(file, member, now) != null;
+            case Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED ->
+                member != null && flapsOf(file, member.history(), now) != null;
             case Cause.NETWORK_SLOW ->
-                (member == null || !member.fallsBehind(now))
+                (member == null || !member.history().fallsBehind(now))
                         && !consider(file, now).isEmpty();
             case Cause.LINK_FLAPPING ->
-                file.links().stream()
+                file.history().links().stream()
                         .anyMatch(link -> link.name().equals(other.subject()) && hasFlappingEnd(file, link, now));
             default ->
                 NetworkDiagnosis.restsOnlyOn(other, file, link -> flaps(link, now) || hasFlappingEnd(file, link, now));
@@ -61,11 +63,11 @@ final class FlappingDiagnosis implements Diagnosis {
     }
 
     /** The interruptions that show the member's own network to flap: those of its scrapes, or of several of its links. */
-    private static @Nullable Episodes flapsOf(CaseFile file, MemberCase member, Instant now) {
+    private static @Nullable Episodes flapsOf(CaseFile file, MemberHistory member, Instant now) {
         if (flaps(member.interruptions(), now)) {
-            return member.gone() ? null : member.interruptions();
+            return member.observed().stopped() ? null : member.interruptions();
         }
-        List<Episodes> links = file.links().stream()
+        List<Episodes> links = file.history().links().stream()
                 .filter(link -> link.hasEnd(member) && flaps(link, now))
                 .map(LinkHistory::interruptions)
                 .sorted(Comparator.comparing(Episodes::firstAt))

@@ -129,7 +129,7 @@ final class LinkDiagnosis implements Diagnosis {
                     Truth.UNKNOWN, () -> "whether the link was ever up (it has been down since monitoring began)"));
         }
         ends(file, link).stream()
-                .filter(end -> end.isReconnecting(now))
+                .filter(end -> end.history().isReconnecting(now))
                 .map(end -> new Fact(
                         Truth.UNKNOWN, () -> "whether the link is still forming now that " + end.name() + " is back"))
                 .forEach(required::add);

@@ -8,10 +8,10 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.CommitteeShape;
 import io.quorumwatch.desk.evidence.Fact;
-import io.quorumwatch.desk.evidence.LinkHistory;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.MissingEdges;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.LinkHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,7 +156,7 @@ final class NetworkDiagnosis implements Diagnosis {
         List<String> back = new ArrayList<>();
         List<MemberCase> others = new ArrayList<>();
         for (MemberCase member : file.committee()) {
-            if (member.isReconnecting(now)) {
+            if (member.history().isReconnecting(now)) {
                 back.add(member.name());
             } else if (member.answers()) {
                 others.add(member);
@@ -184,7 +184,7 @@ final class NetworkDiagnosis implements Diagnosis {
         if (!LINKS_DOWN.contains(hypothesis.cause())) {
             return false;
         }
-        List<LinkHistory> links = file.links().stream()
+        List<LinkHistory> links = file.history().links().stream()
                 .filter(link -> subject == null || link.isNamed(subject))
                 .toList();
         return links.stream().anyMatch(accounted)

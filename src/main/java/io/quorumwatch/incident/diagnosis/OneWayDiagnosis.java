@@ -5,12 +5,13 @@ import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
-import io.quorumwatch.desk.evidence.LinkHistory;
-import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.LinkHistory;
+import io.quorumwatch.state.MemberHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Links that carry messages in only one direction, in profiles where a member's link is up exactly while it receives from the peer. */
@@ -19,8 +20,8 @@ final class OneWayDiagnosis implements Diagnosis {
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         List<Hypothesis> hypotheses = new ArrayList<>();
-        for (LinkHistory link : file.links()) {
-            MemberCase receiver = receiver(link, now);
+        for (LinkHistory link : file.history().links()) {
+            MemberHistory receiver = receiver(link, now);
             if (receiver != null) {
                 hypotheses.add(oneWay(link.first() == receiver ? link.second() : link.first(), receiver, link));
             }
@@ -42,14 +43,14 @@ final class OneWayDiagnosis implements Diagnosis {
     private static boolean crossesPartition(CaseFile file, Instant now) {
         List<List<String>> sides = file.shape().parts();
         return sides.size() == 2
-                && file.links().stream()
+                && file.history().links().stream()
                         .anyMatch(link -> receiver(link, now) != null
                                 && sides.get(0).contains(link.first().name())
                                         != sides.get(0).contains(link.second().name()));
     }
 
     /** The end at which nothing arrives; null unless the link works one way. */
-    private static @Nullable MemberCase receiver(LinkHistory link, Instant now) {
+    private static @Nullable MemberHistory receiver(LinkHistory link, Instant now) {
         return !link.isSaturated(now)
                         && !link.first().isReconnecting(now)
                         && !link.second().isReconnecting(now)
@@ -57,7 +58,7 @@ final class OneWayDiagnosis implements Diagnosis {
                 : null;
     }
 
-    private static Hypothesis oneWay(MemberCase sender, MemberCase receiver, LinkHistory link) {
+    private static Hypothesis oneWay(MemberHistory sender, MemberHistory receiver, LinkHistory link) {
         Fact lost = new Fact(
                 Truth.TRUE,
                 () -> "nothing from " + sender.name() + " has reached " + receiver.name() + " since "
@@ -70,7 +71,7 @@ final class OneWayDiagnosis implements Diagnosis {
                 List.of(lost),
                 List.of(reverse),
                 List.of(),
-                () -> Step.of(Cause.LINK_ONE_WAY, sender).with("receiver", receiver.name()),
+                () -> new Step(Cause.LINK_ONE_WAY, sender.name(), Map.of("receiver", receiver.name())),
                 Hypothesis.Reach.NETWORK);
     }
 }

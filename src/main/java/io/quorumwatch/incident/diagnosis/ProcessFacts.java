@@ -1,7 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.desk.evidence.Bonds;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -25,7 +24,8 @@ public final class ProcessFacts {
      * gone, as a container's is when it ends.
      */
     public static boolean isGone(CaseFile file, MemberCase member) {
-        return member.gone() || (mayBeGone(member) && Bonds.lostTo(file, member).isTrue());
+        return member.gone()
+                || (mayBeGone(member) && PeerFacts.lostTo(file, member).isTrue());
     }
 
     /** Whether it may have ended, as far as that shows without its peers. */

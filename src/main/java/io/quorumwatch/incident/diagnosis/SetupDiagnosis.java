@@ -7,7 +7,6 @@ import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
-import io.quorumwatch.desk.evidence.Bonds;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -82,7 +81,7 @@ final class SetupDiagnosis implements Diagnosis {
         if (member.look().suggestsOtherScheme() && !ProcessFacts.isGone(file, member)) {
             return Optional.of(proven(Cause.WRONG_SCHEME, failure, Step.of(Cause.WRONG_SCHEME, member)));
         }
-        if (member.gone() && Bonds.keptTo(file, member, now)) {
+        if (member.gone() && PeerFacts.keptTo(file, member, now)) {
             String evidence = failure + ", but its peers have " + file.term("links") + " to every member";
             return Optional.of(proven(Cause.WRONG_ADDRESS, evidence, Step.of(Cause.WRONG_ADDRESS, member)));
         }

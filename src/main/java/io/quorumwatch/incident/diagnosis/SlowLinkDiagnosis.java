@@ -4,10 +4,10 @@ import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.desk.evidence.Episodes;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.Episodes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +21,9 @@ final class SlowLinkDiagnosis implements Diagnosis {
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (MemberCase member : file.committee()) {
-            Episodes losses = member.leaderContact().losses();
+            Episodes losses = member.history().replication().leaderLosses();
             int count = losses.flaps(now);
-            if (member.fallsBehind(now)) {
+            if (member.history().fallsBehind(now)) {
                 List<Fact> slow = List.of(new Fact(
                         Truth.TRUE,
                         () -> member.name() + " receives entries, but too slowly to catch up or to keep its "
@@ -45,7 +45,7 @@ final class SlowLinkDiagnosis implements Diagnosis {
     public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
         MemberCase member = file.member(other.subject());
         boolean replaced = other.cause().equals(Cause.MEMBER_FROZEN)
-                ? member != null && member.fallsBehind(now)
+                ? member != null && member.history().fallsBehind(now)
                 : NetworkDiagnosis.restsOnlyOn(other, file, link -> link.isSaturated(now));
         return replaced ? List.of(new Fact(Truth.TRUE, () -> "entries still arrive, but late")) : List.of();
     }

@@ -7,7 +7,6 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
-import io.quorumwatch.desk.evidence.Bonds;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -59,15 +58,15 @@ final class StandstillDiagnosis implements Diagnosis {
             required.add(new Fact(
                     Truth.UNKNOWN, () -> "whether the fault is with " + name + " or the agent: no member responds"));
         }
-        boolean tooEarly = !hung && Bonds.keptSoFar(file, member, now);
+        boolean tooEarly = !hung && PeerFacts.keptSoFar(file, member, now);
         if (tooEarly) {
-            required.add(Bonds.peersWillTell(file, member));
+            required.add(PeerFacts.awaitsTimeout(file, member));
         }
         return new Hypothesis(
                 Cause.MEMBER_FROZEN,
                 name,
                 required,
-                stuck == null && member.inCommittee() ? List.of(Bonds.lostTo(file, member)) : List.of(),
+                stuck == null && member.inCommittee() ? List.of(PeerFacts.lostTo(file, member)) : List.of(),
                 List.of(
                         burstsFact(member, now),
                         worksOn(member),
@@ -86,7 +85,7 @@ final class StandstillDiagnosis implements Diagnosis {
     /** Whoever stands still, or hardly gets to run, answers nobody. */
     private static Fact answersItsPeers(CaseFile file, MemberCase member, Instant now) {
         return Fact.of(
-                member.look().isSilent() && Bonds.keptTo(file, member, now),
+                member.look().isSilent() && PeerFacts.keptTo(file, member, now),
                 () -> "its peers have kept their " + file.term("links") + " to " + member.name()
                         + ", so it responds to them",
                 () -> "its peers have not kept their " + file.term("links") + " to " + member.name() + " for long");
@@ -105,11 +104,11 @@ final class StandstillDiagnosis implements Diagnosis {
 
     private static Fact burstsFact(MemberCase member, Instant now) {
         long breaks = member.breaks().after(inThisLife(member, now));
-        if (breaks >= BURSTS && member.interruptions().isOver(now)) {
+        if (breaks >= BURSTS && member.history().interruptions().isOver(now)) {
             return new Fact(
                     Truth.FALSE,
                     () -> member.name() + " has responded normally since "
-                            + time(member.interruptions().endedAt()));
+                            + time(member.history().interruptions().endedAt()));
         }
         return Fact.of(
                 breaks >= BURSTS,
@@ -156,6 +155,6 @@ final class StandstillDiagnosis implements Diagnosis {
                         () -> "whether peers missed heartbeats of " + member.name() + " (no log is read)")),
                 List.of(ProcessFacts.refusing(member)),
                 () -> Step.of(answersItsPeers ? "member-starved.hidden" : Cause.MEMBER_STARVED, member),
-                Hypothesis.Reach.ALL.during(member.interruptions()));
+                Hypothesis.Reach.ALL.during(member.history().interruptions()));
     }
 }

@@ -6,7 +6,6 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
-import io.quorumwatch.desk.evidence.Bonds;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -52,7 +51,7 @@ final class UnknownCause {
             return ProcessFacts.answersUnusably(member).text();
         }
         return "scraping " + member.name() + " fails: " + member.look().failureText()
-                + (Bonds.backTo(member) ? ", but all peers have " + file.term("links") + " to it" : "");
+                + (PeerFacts.backTo(member) ? ", but all peers have " + file.term("links") + " to it" : "");
     }
 
     static List<String> lateMembers(Verdict verdict) {
@@ -73,7 +72,7 @@ final class UnknownCause {
                 return Step.of(
                         member.look().failure() == ScrapeFailure.TLS ? "unknown.tls" : "unknown.bad-response", member);
             }
-            if (member != null && Bonds.backTo(member)) {
+            if (member != null && PeerFacts.backTo(member)) {
                 return Step.of("unknown.moved", member);
             }
             if (member != null && Starting.concerns(member)) {

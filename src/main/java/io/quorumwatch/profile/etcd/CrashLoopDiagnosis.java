@@ -10,9 +10,9 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.desk.evidence.Removal;
 import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.PeerFacts;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +71,7 @@ public final class CrashLoopDiagnosis implements Diagnosis {
 
     private static boolean isRemoved(CaseFile file, MemberCase member) {
         return !member.answers()
-                && Removal.of(file, member) == Truth.TRUE
+                && PeerFacts.removed(file, member) == Truth.TRUE
                 && MemberEntries.of(file.state(), member.name()).isEmpty();
     }
 

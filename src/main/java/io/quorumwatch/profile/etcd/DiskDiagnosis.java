@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** A member that responds to scrapes and falls behind because of its disk. Restarting it does not help, and its network is not at fault. */
 public final class DiskDiagnosis implements Diagnosis {
@@ -54,9 +53,10 @@ public final class DiskDiagnosis implements Diagnosis {
         String subject = other.subject();
         if (subject != null && other.cause().equals(Cause.LINK_CUT)) {
             // A stalled member sends nothing, so the silence of its links says nothing about the network.
-            return file.links().stream()
+            return file.history().links().stream()
                     .filter(link -> link.isNamed(subject))
-                    .flatMap(link -> Stream.of(stalled(link.first()), stalled(link.second())))
+                    .flatMap(link -> file.committee().stream().filter(end -> link.hasEnd(end.history())))
+                    .map(DiskDiagnosis::stalled)
                     .filter(Fact::isTrue)
                     .toList();
         }

@@ -5,12 +5,12 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
-import io.quorumwatch.desk.evidence.Bonds;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.PeerFacts;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ public final class OwnClusterDiagnosis implements Diagnosis {
                         Cause.WRONG_GROUP,
                         member.name(),
                         List.of(alone),
-                        List.of(Bonds.lostTo(file, member)),
+                        List.of(PeerFacts.lostTo(file, member)),
                         List.of(),
                         () -> Step.of(Cause.WRONG_GROUP, member)));
             }
@@ -72,7 +72,7 @@ public final class OwnClusterDiagnosis implements Diagnosis {
         boolean lasting = leads
                 && since != null
                 && !now.isBefore(since.plus(STEP_DOWN))
-                && Bonds.lostTo(file, member).truth() != Truth.FALSE;
+                && PeerFacts.lostTo(file, member).truth() != Truth.FALSE;
         return Fact.of(
                 file.committee().size() > 1 && (onlyMember || lasting),
                 () -> member.name() + " leads a cluster of its own"

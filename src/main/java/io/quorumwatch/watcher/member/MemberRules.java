@@ -38,7 +38,7 @@ public final class MemberRules implements Rules {
     private static final Duration PAGE_FOLLOWS = Duration.ofSeconds(10);
 
     private WatchPlan plan;
-    private final CrashLoopPart crashLoop;
+    private final CrashLoopRules crashLoop = new CrashLoopRules();
     private final Map<String, Movement> movements = new HashMap<>();
 
     /** Since when a member's log or its rounds have shown that it takes part in its group, in the life of its present process. */
@@ -46,7 +46,6 @@ public final class MemberRules implements Rules {
 
     public MemberRules(WatchPlan plan) {
         this.plan = plan;
-        crashLoop = new CrashLoopPart(plan);
     }
 
     /** The sum of a group's counters, when it last changed, and since when it should: null while there is nobody to talk to. */
@@ -71,14 +70,14 @@ public final class MemberRules implements Rules {
     @Override
     public void change(WatchPlan changed, Set<String> members) {
         plan = changed;
-        crashLoop.change(changed, members);
+        crashLoop.retain(members);
         movements.keySet().retainAll(members);
         takesPartSince.keySet().retainAll(members);
     }
 
     @Override
     public void resume(Verdict before, Instant now) {
-        crashLoop.resume(before, now);
+        crashLoop.restore(before, now);
     }
 
     @Override
@@ -88,7 +87,7 @@ public final class MemberRules implements Rules {
 
     @Override
     public void read(ClusterView view, MemberReading reading) {
-        crashLoop.read(reading);
+        crashLoop.accept(reading, plan);
         if (reading.provesProcessGone() || reading.restarted()) {
             takesPartSince.remove(reading.member());
         }
@@ -132,7 +131,7 @@ public final class MemberRules implements Rules {
 
     @Override
     public void hear(ClusterView view, LogEvent event) {
-        crashLoop.hear(event);
+        crashLoop.accept(event);
         if (event.kind() == EventKind.NODE_UP) {
             takesPartSince.remove(event.member());
         } else if (event.kind().showsPart()) {
@@ -147,7 +146,7 @@ public final class MemberRules implements Rules {
 
     @Override
     public void assessScrape(Instant now, ClusterView view, MemberView member, Findings findings) {
-        crashLoop.assess(now, member, findings);
+        crashLoop.assess(now, plan, member, findings);
         if (!member.hasPage()) {
             return; // Known from its log only: there is no page that could fail.
         }

@@ -40,7 +40,7 @@ public final class AttestationRules implements Rules {
 
     @Override
     public void read(ClusterView view, MemberReading reading) {
-        refusal.read(reading);
+        refusal.read(view, reading);
     }
 
     @Override

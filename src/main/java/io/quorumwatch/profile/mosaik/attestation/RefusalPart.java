@@ -6,7 +6,6 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Limit;
@@ -15,6 +14,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.StartLines;
+import io.quorumwatch.state.RefusalHistory;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,12 +40,6 @@ import org.jspecify.annotations.Nullable;
  * looks like one of a clock that is behind, and one from the future is taken as of now.
  */
 final class RefusalPart {
-
-    /** Twice the longest announce interval, and some slack. */
-    static final Duration CALM = Duration.ofSeconds(150);
-
-    /** After a refusal a page may still show the bonds of before. */
-    private static final Duration STALE_BONDS = Duration.ofSeconds(5);
 
     /** Clocks that agree so well do not explain a refusal. */
     private static final Duration SAME_CLOCK = Duration.ofSeconds(5);
@@ -122,7 +116,7 @@ final class RefusalPart {
         MemberView member = who == null ? null : view.named(who);
         if (member != null) {
             Refusals known = refused.get(member.name());
-            if (known == null || isCalm(event.at(), known)) {
+            if (known == null || !known.history().isActive(event.at())) {
                 known = new Refusals();
                 refused.put(member.name(), known);
             }
@@ -136,24 +130,20 @@ final class RefusalPart {
         }
     }
 
-    void read(MemberReading reading) {
+    void read(ClusterView view, MemberReading reading) {
         Refusals known = refused.get(reading.member());
-        double bonds = reading.signals().get(Signal.BONDS);
-        if (known != null
-                && bonds >= plan.terms().committeeSize() - 1
-                && reading.answeredAt().isAfter(known.lastAt().plus(STALE_BONDS))) {
-            refused.remove(reading.member());
+        if (known != null) {
+            known.history().accept(view.state());
+            if (known.history().isAcceptedSince(known.history().lastAt())) {
+                refused.remove(reading.member());
+            }
         }
-    }
-
-    private static boolean isCalm(Instant now, Refusals known) {
-        return !now.isBefore(known.lastAt().plus(CALM));
     }
 
     void assess(Instant now, ClusterView view, Findings findings) {
         for (MemberView member : view.members()) {
             Refusals known = refused.get(member.name());
-            if (known != null && !isCalm(now, known)) {
+            if (known != null && known.history().isActive(now)) {
                 assess(member, known, findings);
             } else if (!member.inCommittee() && known == null) {
                 continue;
@@ -174,12 +164,12 @@ final class RefusalPart {
         String cause = cause(member, known);
         Supplier<Map<String, Object>> evidence = () -> known.evidence(cause)
                 .with("expires_at", ExpiryPart.expiry(member))
-                .with(Figures.STANDS_UNTIL, known.lastAt().plus(CALM))
+                .with(Figures.STANDS_UNTIL, known.history().lastAt().plus(RefusalHistory.MEMORY))
                 .get();
         if (known.formerCause() != null && member.hasPage() && !member.looked()) {
             // It may have got its bonds back while no agent looked.
             findings.reportUnknown(ATTESTATION_REFUSED, member.name(), UnknownReason.NOT_LOOKED_YET, evidence);
-        } else if (known.attempts() >= plan.limit(Limit.REFUSAL_BURSTS)) {
+        } else if (known.history().attempts() >= plan.limit(Limit.REFUSAL_BURSTS)) {
             findings.reportTrue(ATTESTATION_REFUSED, member.name(), known.firstAt(), evidence);
         } else {
             findings.reportFalse(ATTESTATION_REFUSED, member.name(), evidence);
@@ -195,11 +185,12 @@ final class RefusalPart {
         if (hinted(member, known, EventKind.IMAGE_REFUSED)) {
             return "other-image";
         }
-        if (expiry != null && !expiry.isAfter(known.lastAt())) {
+        if (expiry != null && !expiry.isAfter(known.history().lastAt())) {
             return "expired";
         }
-        boolean tooEarly =
-                saidExpired && expiry != null && expiry.isAfter(known.lastAt().plus(SAME_CLOCK));
+        boolean tooEarly = saidExpired
+                && expiry != null
+                && expiry.isAfter(known.history().lastAt().plus(SAME_CLOCK));
         if (tooEarly || hinted(member, known, EventKind.CLOCK_OFF)) {
             return "clock-skew";
         }
@@ -208,13 +199,14 @@ final class RefusalPart {
 
     private boolean hinted(MemberView member, Refusals known, EventKind kind) {
         Instant at = hints.getOrDefault(member.name(), Map.of()).get(kind);
-        return at != null && Duration.between(at, known.lastAt()).abs().compareTo(HINT) <= 0;
+        return at != null
+                && Duration.between(at, known.history().lastAt()).abs().compareTo(HINT) <= 0;
     }
 
     Instant nextDeadline(Instant now) {
         Instant next = Instant.MAX;
         for (Refusals known : refused.values()) {
-            Instant calm = known.lastAt().plus(CALM);
+            Instant calm = known.history().lastAt().plus(RefusalHistory.MEMORY);
             next = Instants.earlierAfter(now, next, calm);
         }
         return next;

@@ -1,4 +1,4 @@
-package io.quorumwatch.watcher.member;
+package io.quorumwatch.state;
 
 import java.time.Instant;
 import java.util.NavigableSet;

@@ -1,4 +1,4 @@
-package io.quorumwatch.desk.evidence;
+package io.quorumwatch.state;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
@@ -7,7 +7,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Shows afterwards whether a member was paused or only unreachable: an unreachable member's activity counter keeps its rate. */
-final class ActivityGap {
+final class PauseHistory {
 
     /** Rates over shorter periods are too noisy to compare. */
     private static final Duration MIN_PERIOD = Duration.ofSeconds(5);
@@ -16,10 +16,12 @@ final class ActivityGap {
     private static final double PAUSED_SHARE = 0.25;
 
     private @Nullable MemberReading baseline;
-    private @Nullable Instant resumedAt;
+    private Instant resumedAt = Instant.MIN;
 
-    /** Takes in a successful scrape; {@code afterTimeout} is whether the scrape before it got no response. */
-    void read(@Nullable MemberReading previous, MemberReading reading, boolean afterTimeout) {
+    /** Records a successful scrape of a member that was in the state {@code before}. */
+    void accept(ObservedMember before, MemberReading reading) {
+        MemberReading previous = before.lastSuccess();
+        boolean afterTimeout = before.connectivity().isSilent();
         if (afterTimeout
                 && baseline != null
                 && previous != null
@@ -35,9 +37,8 @@ final class ActivityGap {
         }
     }
 
-    /** Whether the member came back from a pause after this time. */
     boolean resumedAfter(Instant time) {
-        return resumedAt != null && resumedAt.isAfter(time);
+        return resumedAt.isAfter(time);
     }
 
     private static double rate(MemberReading from, MemberReading to) {

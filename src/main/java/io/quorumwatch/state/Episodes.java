@@ -1,4 +1,4 @@
-package io.quorumwatch.desk.evidence;
+package io.quorumwatch.state;
 
 import java.time.Duration;
 import java.time.Instant;

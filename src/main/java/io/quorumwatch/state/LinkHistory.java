@@ -1,4 +1,4 @@
-package io.quorumwatch.desk.evidence;
+package io.quorumwatch.state;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -25,8 +25,8 @@ public final class LinkHistory {
         DOWN
     }
 
-    private final MemberCase first;
-    private final MemberCase second;
+    private final MemberHistory first;
+    private final MemberHistory second;
     private final Episodes interruptions = new Episodes();
     private State state = State.UNKNOWN;
     private Instant since = Instant.EPOCH;
@@ -34,13 +34,13 @@ public final class LinkHistory {
     /** When the link was last down both ways, unless it has been up for a while since. */
     private @Nullable Instant cutUntil;
 
-    private LinkHistory(MemberCase first, MemberCase second) {
+    private LinkHistory(MemberHistory first, MemberHistory second) {
         this.first = first;
         this.second = second;
     }
 
     /** One empty history for each pair of members; none in a group that is too large to report its links. */
-    static List<LinkHistory> among(List<MemberCase> members) {
+    static List<LinkHistory> among(List<MemberHistory> members) {
         List<LinkHistory> links = new ArrayList<>();
         for (int i = 0; i < members.size() && members.size() <= MAX_MEMBERS; i++) {
             for (int j = i + 1; j < members.size(); j++) {
@@ -73,8 +73,8 @@ public final class LinkHistory {
     }
 
     private State observe() {
-        Boolean atFirst = first.linkedTo(second);
-        Boolean atSecond = second.linkedTo(first);
+        Boolean atFirst = first.observed().currentLinkTo(second.observed());
+        Boolean atSecond = second.observed().currentLinkTo(first.observed());
         if (atFirst == null || atSecond == null) {
             return State.UNKNOWN;
         }
@@ -94,11 +94,11 @@ public final class LinkHistory {
         return first.fallsBehind(now) || second.fallsBehind(now);
     }
 
-    public MemberCase first() {
+    public MemberHistory first() {
         return first;
     }
 
-    public MemberCase second() {
+    public MemberHistory second() {
         return second;
     }
 
@@ -107,7 +107,7 @@ public final class LinkHistory {
         return subject.equals(name()) || subject.equals(second.name() + "->" + first.name());
     }
 
-    public boolean hasEnd(MemberCase member) {
+    public boolean hasEnd(MemberHistory member) {
         return first == member || second == member;
     }
 
@@ -117,9 +117,9 @@ public final class LinkHistory {
     }
 
     /** The end that has lost the link while the other keeps it; null if they agree, or if a full cut may still be healing. */
-    public @Nullable MemberCase onlyEndDown(Instant now) {
+    public @Nullable MemberHistory onlyEndDown(Instant now) {
         if (now.isBefore(since.plus(ENDS_AGREE_WITHIN))
-                || (cutUntil != null && now.isBefore(cutUntil.plus(MissingEdges.BONDS_AGAIN)))) {
+                || (cutUntil != null && now.isBefore(cutUntil.plus(MemberHistory.RECONNECT_TIME)))) {
             return null;
         }
         return state == State.DOWN_AT_FIRST ? first : state == State.DOWN_AT_SECOND ? second : null;

@@ -1,0 +1,133 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why entries do not reach one member, in systems whose index only a majority can advance. {@link Progress} decides whether the member is
+ * late; this separates a stuck process from a cut or slow link. Not thread-safe.
+ */
+public final class Replication {
+
+    /** A member that is merely slow does not stand still for this long. */
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(10);
+
+    /** A link that has delivered nothing for this long is cut rather than slow. */
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(20);
+
+    private final Episodes leaderLosses = new Episodes();
+    private double index = Double.NaN;
+    private Instant scrapedAt = Instant.MIN;
+    private @Nullable Instant movedAt;
+    private @Nullable Instant behindSince;
+    private boolean everAdvanced;
+    private boolean awaitsEntries;
+
+    private @Nullable String leaderName;
+    private double leaderIndex = Double.NaN;
+    private Instant deliveredAt = Instant.MIN;
+    private boolean deliveredSinceLoss;
+
+    /** How often it received entries and then had no leader, since it was last up to date. */
+    private int partialDeliveries;
+
+    /** Records the member's successful scrape, which produced this state. */
+    void accept(ClusterState state, ObservedMember member, boolean partitioned) {
+        MemberReading reading = state.reading();
+        double previous = index;
+        index = reading.signals().get(Signal.MAJORITY_INDEX);
+        scrapedAt = reading.answeredAt();
+        ObservedMember leader = state.soleLeader(scrapedAt);
+        if (reading.restarted() || index != previous) {
+            // A new process may have to receive a snapshot before its index moves.
+            everAdvanced = !reading.restarted() && (everAdvanced || index > previous);
+            movedAt = scrapedAt;
+            behindSince = null;
+            awaitsEntries = false;
+        } else {
+            double target = leader == null || isCut(member, leader)
+                    ? Double.NaN
+                    : leader.signals().get(Signal.MAJORITY_INDEX);
+            awaitsEntries = Double.isNaN(target)
+                    ? awaitsEntries || (partitioned && stuckSince() == null)
+                    : awaitsEntries && index < target;
+            behindSince = Instants.since(behindSince, highestLinkedIndex(state, member) > index, scrapedAt);
+        }
+        if (leader != null) {
+            follow(leader, reading, index > previous);
+        }
+    }
+
+    private static boolean isCut(ObservedMember member, ObservedMember leader) {
+        return !leader.name().equals(member.name())
+                && (Objects.equals(member.linkTo(leader), false) || Objects.equals(leader.linkTo(member), false));
+    }
+
+    /** NaN unless all links to responding peers are up both ways: where one is down, the others may be failing too. */
+    private static double highestLinkedIndex(ClusterState state, ObservedMember member) {
+        double highest = Double.NEGATIVE_INFINITY;
+        for (ObservedMember peer : state.members()) {
+            if (peer.up()
+                    && !peer.name().equals(member.name())
+                    && state.membership().group().contains(peer.name())) {
+                boolean linked = Objects.equals(member.linkTo(peer), true) && Objects.equals(peer.linkTo(member), true);
+                highest = Math.max(highest, linked ? peer.signals().get(Signal.MAJORITY_INDEX) : Double.NaN);
+            }
+        }
+        return highest;
+    }
+
+    private void follow(ObservedMember leader, MemberReading reading, boolean advanced) {
+        double target = leaderIndex;
+        leaderIndex = leader.signals().get(Signal.MAJORITY_INDEX);
+        if (reading.restarted() || Double.isNaN(index) || !leader.name().equals(leaderName)) {
+            leaderName = leader.name();
+            leaderLosses.clear();
+            partialDeliveries = 0;
+            return;
+        }
+        if (index >= target) {
+            partialDeliveries = 0;
+            deliveredSinceLoss = false;
+        } else if (advanced) {
+            deliveredAt = scrapedAt;
+            deliveredSinceLoss = true;
+        }
+        if (reading.signals().isFalse(Signal.HEARS_LEADER)) {
+            leaderLosses.begin(scrapedAt);
+            leaderLosses.blameNetwork();
+            partialDeliveries += deliveredSinceLoss ? 1 : 0;
+            deliveredSinceLoss = false;
+        } else {
+            leaderLosses.end(scrapedAt);
+        }
+    }
+
+    /** When it lost a leader that stayed in office. Its election timer ran out, so it was running and the leader's messages were late. */
+    public Episodes leaderLosses() {
+        return leaderLosses;
+    }
+
+    /** Whether a network fault cut the member off from the leader, and it has neither received entries nor proved to be current since. */
+    public boolean awaitsEntries() {
+        return awaitsEntries;
+    }
+
+    /** Since when its index has stood still while that of a linked peer is ahead; null if it moves, or it is too early to say. */
+    public @Nullable Instant stuckSince() {
+        boolean stuck = everAdvanced
+                && !awaitsEntries
+                && behindSince != null
+                && !scrapedAt.isBefore(behindSince.plus(STUCK_AFTER));
+        return stuck ? movedAt : null;
+    }
+
+    boolean fallsBehind(Instant now) {
+        return partialDeliveries > 1 && now.isBefore(deliveredAt.plus(MAX_SILENCE));
+    }
+}
