@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /** Turns the candidates of one review into ranked causes, each with a next step that fits the present. */
 final class CauseReport {
 
-    private static final Pattern RESTART = Pattern.compile("(?i)(?<!not |scheduled |-)\\brestart\\b");
+    private static final Pattern RESTART = Pattern.compile("(?i)(?=restart)(?<!not |scheduled |-)\\brestart\\b");
 
     private final CaseFile file;
     private final CauseHistory history;
