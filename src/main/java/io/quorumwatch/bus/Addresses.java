@@ -49,7 +49,7 @@ public final class Addresses {
      * Internal: the agent doubts its own eyes, an {@link AgentDoubt}.
      *
      * <p><b>Sent by</b> the agent's watch over its own loop. <b>When</b>: once when it notices that it was paused or that its clock
-     * jumped. <b>Order</b>: {@code at} never goes back; a later doubt replaces an earlier one. <b>Repetition</b>: none; the record
+     * jumped. <b>Order</b>: each doubt replaces the one before; {@code at} goes back only with the clock. <b>Repetition</b>: none; the record
      * itself says until when it holds, no all-clear follows. <b>Silence</b> means that there is no new reason to doubt.
      */
     public static final String DOUBT = "quorumwatch.doubt";
@@ -72,8 +72,8 @@ public final class Addresses {
     /**
      * Internal, local: a {@code request} probes and then scrapes every member of the cluster. Request and reply have no body.
      *
-     * <p><b>Answered by</b> the cluster's scraper, after it has published an extra reading of every member whose probe and scrape both
-     * started after the request. Members whose scrapes time out are skipped.
+     * <p><b>Answered by</b> the cluster's scraper, after it has published, for every member, a reading whose probe and scrape both
+     * started after the request. It is an extra reading unless a tick came first. Members whose scrapes time out are skipped.
      * <b>Repetition</b>: concurrent requests share one refresh, and refreshes are at least a second apart.
      * <b>Silence</b> or a failure means that there is no fresh evidence.
      */
@@ -87,7 +87,7 @@ public final class Addresses {
      * <p><b>Sent by</b> the cluster's scraper, the only sender. <b>When</b>: once for every member and tick, also when the look failed;
      * and once more for an extra look after a connection closed unexpectedly, a probe result changed or a {@link #refresh} was
      * requested, at most one for each member and second.
-     * <b>Order</b>: of one member, {@code askedAt} never goes back; the members of one tick arrive as they answer, not in the order of
+     * <b>Order</b>: of one member, {@code askedAt} goes back only with the clock; the members of one tick arrive as they answer, not in the order of
      * the configuration. <b>Repetition</b>: a reading is never sent twice, though two in a row may say the same. <b>Silence</b> of
      * one member for more than the poll period and the deadline means that the scraper itself stands still: a member that is down is not
      * silent, its looks fail.

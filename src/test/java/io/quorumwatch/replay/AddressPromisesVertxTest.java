@@ -1,37 +1,101 @@
 package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.Agent;
 import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.testing.FakeAnswer;
+import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Recording;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@link Addresses} promises of order, repetition and silence, through an outage and then a minute without scrapes. */
+/**
+ * What {@link Addresses} promises of order, repetition and silence. Results are checked in virtual time, through an outage and then a minute
+ * without scrapes. Readings, events, doubts and refreshes are checked on a whole agent with mock members.
+ */
+@ExtendWith(VertxExtension.class)
 class AddressPromisesVertxTest {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
     /** Watchers check for due heartbeats every 100 ms, and virtual time advances in steps of 25 ms. */
     private static final Duration MAX_GAP = HEARTBEAT.plusMillis(125);
+
+    private static final FakeAnswer METRICS = FakeAnswer.page("up 1\n");
+
+    private final MovableClock clock = new MovableClock();
+
+    @TempDir
+    private Path directory;
+
+    private static final class MovableClock implements AgentClock {
+        private final AgentClock system = new SystemClock();
+        private volatile Duration offset = Duration.ZERO;
+
+        @Override
+        public Instant wall() {
+            return system.wall().plus(offset);
+        }
+
+        @Override
+        public long nanos() {
+            return system.nanos();
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"etcd/majority-stop", "mosaik/link-cut-3"})
@@ -57,6 +121,158 @@ class AddressPromisesVertxTest {
             incidentsOpenFirstAndResolveLast(live.incidents());
             servingStatesFollowTheScrapes(members, readings);
         }
+    }
+
+    @Test
+    void everyMemberHasOrderedReadingsWhetherOrNotItResponds(Vertx vertx) throws Exception {
+        FakeMember stopped = FakeMember.start(vertx, METRICS);
+        List<FakeMember> members =
+                List.of(FakeMember.start(vertx, METRICS), FakeMember.start(vertx, FakeAnswer.silence()), stopped);
+        List<MemberReading> readings = subscribe(vertx, Addresses.reading("acme"));
+        var unused = startAgent(vertx, "poll-every: 200ms", members);
+        awaitReadings(readings, "m2", MemberReading::seen, 1);
+        stopped.die();
+
+        awaitReadings(readings, "m0", MemberReading::seen, 3);
+        awaitReadings(readings, "m1", reading -> reading.failure() == ScrapeFailure.TIMEOUT, 3);
+        awaitReadings(readings, "m2", MemberReading::provesProcessGone, 3);
+
+        List<MemberReading> all = List.copyOf(readings);
+        assertThat(all).doesNotHaveDuplicates();
+        assertThat(all.stream()
+                        .collect(Collectors.groupingBy(MemberReading::member))
+                        .values())
+                .allSatisfy(own ->
+                        assertThat(own).extracting(MemberReading::askedAt).isSorted());
+    }
+
+    @Test
+    void refreshesAreSharedAndAnsweredAfterANewReadingOfEveryMember(Vertx vertx) throws Exception {
+        List<FakeMember> members = List.of(FakeMember.start(vertx, METRICS), FakeMember.start(vertx, METRICS));
+        List<MemberReading> readings = subscribe(vertx, Addresses.reading("acme"));
+        var unused = startAgent(vertx, "poll-every: 1h, scrape-timeout: 60s", members);
+        awaitReadings(readings, "m0", MemberReading::seen, 1);
+        awaitReadings(readings, "m1", MemberReading::seen, 1);
+
+        for (int round = 0; round < 2; round++) {
+            Instant requestedAt = clock.wall();
+            List<Future<List<MemberReading>>> replies = Stream.generate(() -> vertx.eventBus()
+                            .request(Addresses.refresh("acme"), null)
+                            .map(reply -> List.copyOf(readings)))
+                    .limit(50)
+                    .toList();
+            for (Future<List<MemberReading>> reply : replies) {
+                assertThat(Waiting.await(reply))
+                        .filteredOn(reading -> !reading.askedAt().isBefore(requestedAt))
+                        .extracting(MemberReading::member)
+                        .contains("m0", "m1");
+            }
+        }
+
+        long seconds = Duration.between(readings.get(0).askedAt(), clock.wall()).toSeconds();
+        assertThat(readings)
+                .filteredOn(reading -> reading.extra() && reading.member().equals("m0"))
+                .as("at most one extra reading a second")
+                .hasSizeBetween(1, (int) seconds + 1);
+        assertThatThrownBy(() -> Waiting.await(vertx.eventBus().request(Addresses.refresh("unknown"), null)))
+                .isInstanceOf(ReplyException.class);
+    }
+
+    @Test
+    void eachRecognisedLineIsOneEventInTheOrderOfTheLogWithItsOwnTime(Vertx vertx) throws Exception {
+        List<LogEvent> events = subscribe(vertx, Addresses.event("acme"));
+        Agent agent = startAgent(vertx, "poll-every: 1h", List.of(FakeMember.start(vertx, METRICS)));
+        Instant earlier = clock.wall().minusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
+        List<Instant> times = List.of(earlier.plusSeconds(2), earlier, earlier.plusSeconds(1));
+        StringBuilder lines = new StringBuilder();
+        for (int round = 0; round < times.size(); round++) {
+            lines.append(times.get(round)).append("  INFO zipnet_node: nothing to report\n");
+            lines.append(times.get(round))
+                    .append("  INFO zipnet_node: round finalized round=" + round + " participants=2\n");
+        }
+
+        HttpRequest push = HttpRequest.newBuilder(URI.create("http://" + agent.listen() + "/api/v1/logs/acme/m0"))
+                .header("Authorization", "Bearer secret")
+                .timeout(Waiting.LIMIT)
+                .POST(HttpRequest.BodyPublishers.ofString(lines.toString()))
+                .build();
+        assertThat(HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .build()
+                        .send(push, HttpResponse.BodyHandlers.discarding())
+                        .statusCode())
+                .isBetween(200, 299);
+
+        Eventually.passes(
+                "the events",
+                Waiting.LIMIT,
+                () -> assertThat(List.copyOf(events))
+                        .filteredOn(
+                                event -> event.kind() != EventKind.LOG_FOLLOWED && event.kind() != EventKind.LOG_LOST)
+                        .extracting(LogEvent::at)
+                        .isEqualTo(times));
+    }
+
+    @Test
+    void eachClockJumpIsOneDoubtThatStatesItsOwnEnd(Vertx vertx) throws Exception {
+        List<AgentDoubt> doubts = subscribe(vertx, Addresses.DOUBT);
+        List<MemberReading> readings = subscribe(vertx, Addresses.reading("acme"));
+        var unused = startAgent(vertx, "poll-every: 200ms", List.of(FakeMember.start(vertx, METRICS)));
+        awaitReadings(readings, "m0", reading -> true, 3);
+        // A busy host may add real pauses.
+        Supplier<List<AgentDoubt>> jumps = () -> doubts.stream()
+                .filter(doubt -> doubt.lostMillis() > Duration.ofMinutes(30).toMillis())
+                .toList();
+
+        clock.offset = Duration.ofHours(1);
+        Eventually.passes(
+                "the jump forward", Waiting.LIMIT, () -> assertThat(jumps.get()).hasSize(1));
+        clock.offset = Duration.ZERO;
+        Eventually.passes(
+                "the jump back", Waiting.LIMIT, () -> assertThat(jumps.get()).hasSize(2));
+        awaitReadings(readings, "m0", reading -> true, readings.size() + 3);
+
+        assertThat(jumps.get())
+                .hasSize(2)
+                .allMatch(doubt -> doubt.clockJumped() && doubt.until().isAfter(doubt.at()));
+        assertThat(jumps.get().get(1).at()).isBefore(jumps.get().get(0).at());
+        assertThat(doubts).as("no all-clear").doesNotContain(AgentDoubt.NONE);
+    }
+
+    private Agent startAgent(Vertx vertx, String settings, List<FakeMember> members) throws Exception {
+        Files.writeString(directory.resolve("token"), "secret");
+        String listed = IntStream.range(0, members.size())
+                .mapToObj(index -> "{name: m" + index + ", role: committee, metrics: '"
+                        + members.get(index).metrics() + "', logs: {push: {token-file: token}}}")
+                .collect(Collectors.joining(", "));
+        String yaml = "agent: {id: test, journal-directory: none}\nhttp: {listen: '127.0.0.1:0'}\n"
+                + "clusters: [{name: acme, profile: zipnet, " + settings + ", members: [" + listed + "]}]\n";
+        Profiles profiles = Profiles.load();
+        AgentConfig config = ConfigLoader.parse(
+                yaml,
+                directory.resolve("quorumwatch.yaml"),
+                new ProfileVocabulary(profiles, Condition.keys(), Limit.ranges()));
+        Agent agent = new Agent(config, VertxMetrics.newRegistry(), profiles, clock, WebConfig.OPEN, List.of());
+        Waiting.await(vertx.deployVerticle(agent));
+        return agent;
+    }
+
+    private static <T> List<T> subscribe(Vertx vertx, String address) throws TimeoutException {
+        List<T> bodies = new CopyOnWriteArrayList<>();
+        Waiting.await(vertx.eventBus()
+                .<T>localConsumer(address, message -> bodies.add(message.body()))
+                .completion());
+        return bodies;
+    }
+
+    private static void awaitReadings(
+            List<MemberReading> readings, String member, Predicate<MemberReading> kind, int count) throws Exception {
+        Eventually.passes(
+                count + " readings of " + member,
+                Waiting.LIMIT,
+                () -> assertThat(List.copyOf(readings))
+                        .filteredOn(reading -> reading.member().equals(member) && kind.test(reading))
+                        .hasSizeGreaterThanOrEqualTo(count));
     }
 
     private static void verdictsFormAChainAndRepeat(List<Verdict> verdicts, Instant end) {
