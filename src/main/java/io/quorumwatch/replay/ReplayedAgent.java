@@ -19,13 +19,14 @@ import io.quorumwatch.incident.Readiness;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.judge.ConcernEvaluator;
 import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.profile.concern.ConcernRules;
+import io.quorumwatch.profile.concern.CrossClusterEvaluator;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.time.Instants;
 import io.quorumwatch.watcher.Watchers;
-import io.quorumwatch.watcher.universe.UniversePanel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -58,7 +59,7 @@ final class ReplayedAgent {
 
     private final Map<String, Cluster> clusters = new LinkedHashMap<>();
     private final Aggregation aggregation;
-    private final UniversePanel universes;
+    private final CrossClusterEvaluator universes;
     private final Listeners listeners;
     private final Set<Cluster> changed = new LinkedHashSet<>();
     private Instant now;
@@ -88,7 +89,7 @@ final class ReplayedAgent {
         aggregation =
                 new Aggregation(new ClusterSnapshots(), new HealthState(new AgentIdentity("replay", "", start), start));
         aggregation.watch(plans, start);
-        universes = new UniversePanel(plans);
+        universes = ConcernRules.universes(plans);
         plans.forEach(plan -> clusters.put(plan.watched(), new Cluster(plan)));
         clusters.values().forEach(cluster -> cluster.incidents.useWindows(windows));
     }

@@ -5,6 +5,8 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.profile.concern.ConcernRules;
+import io.quorumwatch.profile.concern.CrossClusterEvaluator;
 import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.VerdictUpdate.Kind;
@@ -12,7 +14,6 @@ import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
-import io.quorumwatch.watcher.universe.UniversePanel;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class UniverseWatcher extends VerticleBase {
 
     private final AgentClock clock;
-    private final UniversePanel panel;
+    private final CrossClusterEvaluator panel;
     private Consumer<VerdictUpdate> updates = update -> {};
     private @Nullable PollLoop heartbeat;
 
@@ -37,7 +38,7 @@ public final class UniverseWatcher extends VerticleBase {
      */
     public UniverseWatcher(AgentClock clock, List<WatchPlan> plans) {
         this.clock = clock;
-        this.panel = new UniversePanel(plans);
+        this.panel = ConcernRules.universes(plans);
     }
 
     @Override

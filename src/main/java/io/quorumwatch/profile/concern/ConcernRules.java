@@ -6,6 +6,8 @@ import io.quorumwatch.profile.interop.MessageRules;
 import io.quorumwatch.profile.mosaik.attestation.AttestationRules;
 import io.quorumwatch.profile.mosaik.discovery.DiscoveryRules;
 import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
+import io.quorumwatch.profile.mosaik.universe.UniversePanel;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
@@ -17,4 +19,9 @@ public final class ConcernRules {
             List.of(DiscoveryRules::new, AttestationRules::new, EscalationRules::new, MessageRules::new);
 
     private ConcernRules() {}
+
+    /** A new evaluator of the universes that these clusters share. */
+    public static CrossClusterEvaluator universes(Collection<WatchPlan> plans) {
+        return new UniversePanel(plans);
+    }
 }

@@ -1,4 +1,4 @@
-package io.quorumwatch.watcher.universe;
+package io.quorumwatch.profile.mosaik.universe;
 
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.ScrapeFailure;

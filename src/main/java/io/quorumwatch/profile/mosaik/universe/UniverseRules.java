@@ -1,4 +1,4 @@
-package io.quorumwatch.watcher.universe;
+package io.quorumwatch.profile.mosaik.universe;
 
 import static io.quorumwatch.catalogue.Condition.UNIVERSE_INCIDENT;
 

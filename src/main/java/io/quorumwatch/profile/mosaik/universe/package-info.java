@@ -6,6 +6,6 @@
  * others. A cluster that is alone in its universe is not judged at all.
  */
 @NullMarked
-package io.quorumwatch.watcher.universe;
+package io.quorumwatch.profile.mosaik.universe;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorumwatch.watcher.universe;
+package io.quorumwatch.profile.mosaik.universe;
 
 import static io.quorumwatch.catalogue.Condition.UNIVERSE_INCIDENT;
 
@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.profile.concern.CrossClusterEvaluator;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
  * Judges all universes: verdicts of the other judges in, verdicts on {@code universe-incident} out. Pure and deterministic, the same live
  * and in a replay; used from one thread at a time.
  */
-public final class UniversePanel {
+public final class UniversePanel implements CrossClusterEvaluator {
 
     private final Map<String, Judged> clusters = new TreeMap<>();
     private final Map<String, HitLedger> universes = new HashMap<>();
@@ -40,6 +41,7 @@ public final class UniversePanel {
      *
      * @return the last word on those that it judges no more, or by other rules, if all was not well with them: nobody else would say it
      */
+    @Override
     public List<Verdict> watch(Collection<WatchPlan> plans, Instant now) {
         Map<String, Judged> before = Map.copyOf(clusters);
         judgeOnly(plans);
@@ -88,6 +90,7 @@ public final class UniversePanel {
     }
 
     /** Applies another watcher's update, and returns the changes for any cluster of its universe. */
+    @Override
     public List<Verdict> accept(TableChange change) {
         if (!clusters.containsKey(change.update().watched())) {
             return List.of();
@@ -117,6 +120,7 @@ public final class UniversePanel {
     }
 
     /** Lets time pass until {@code now} and returns what that changes. */
+    @Override
     public List<Verdict> tick(Instant now) {
         List<Verdict> changes = new ArrayList<>(0);
         clusters.values().forEach(each -> changes.addAll(each.judge().judge(now)));
@@ -124,6 +128,7 @@ public final class UniversePanel {
     }
 
     /** What stands at this time for every judged cluster, changed or not: the heartbeat. */
+    @Override
     public List<Verdict> heartbeat(Instant now) {
         List<Verdict> standing = new ArrayList<>();
         clusters.values().forEach(each -> standing.addAll(each.judge().heartbeat(now)));
@@ -131,11 +136,13 @@ public final class UniversePanel {
     }
 
     /** From now on the agent doubts its own eyes, for as long as the doubt says. */
+    @Override
     public void doubt(AgentDoubt doubt) {
         clusters.values().forEach(each -> each.judge().doubt(doubt));
     }
 
     /** The next time after {@code now} at which a verdict may change without another being heard; {@link Instant#MAX} for never. */
+    @Override
     public Instant nextChange(Instant now) {
         Instant next = Instant.MAX;
         for (Judged each : clusters.values()) {

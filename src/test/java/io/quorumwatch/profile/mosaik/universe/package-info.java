@@ -1,4 +1,4 @@
 @NullMarked
-package io.quorumwatch.watcher.universe;
+package io.quorumwatch.profile.mosaik.universe;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.quorumwatch.watcher.universe;
+package io.quorumwatch.profile.mosaik.universe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
