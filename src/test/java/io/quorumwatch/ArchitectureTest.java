@@ -7,13 +7,16 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 
 /** The arrows between packages, and why each of them is as it is. */
@@ -125,6 +128,20 @@ class ArchitectureTest {
     }
 
     @Test
+    void deskHoldsOnlyReleasedTypes() throws IOException {
+        try (JarFile released = new JarFile("src/test/resources/released/api-80e2604b.jar")) {
+            assertThat(CLASSES.stream()
+                            .filter(type ->
+                                    type.getPackageName().startsWith("io.quorumwatch.desk") && type.isTopLevelClass())
+                            .map(type -> type.getName().replace('.', '/') + ".class")
+                            .filter(file -> !file.endsWith("package-info.class")))
+                    .as("new evidence belongs in state or incident")
+                    .isNotEmpty()
+                    .allMatch(file -> released.getEntry(file) != null);
+        }
+    }
+
+    @Test
     void vertxInternalsAreConfinedToOnePackage() {
         onlyKnows("internal");
         noClasses()
@@ -202,6 +219,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         in("judge"),
                         "io.quorumwatch.watcher.*..",
+                        in("profile.mosaik"),
                         in("health"),
                         in("desk"),
                         in("incident"),
@@ -214,6 +232,16 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAPackage("io.vertx..")
                 .because("the same rules run live, in tests and in replays")
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage(in("state"))
+                .and()
+                .haveSimpleNameEndingWith("History")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.vertx..")
+                .because("rules, diagnosis and replays share these histories")
                 .check(CLASSES);
     }
 
@@ -228,6 +256,7 @@ class ArchitectureTest {
                         "io.quorumwatch.watcher.*..",
                         in("health"),
                         in("desk"),
+                        in("state"),
                         in("incident"),
                         in("replay"),
                         in("catalogue"))
