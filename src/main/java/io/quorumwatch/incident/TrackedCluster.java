@@ -147,12 +147,12 @@ final class TrackedCluster {
     /** Returns the change to publish, or null. A bug in one cluster's evaluation must not stop the others, or its own later ones. */
     @Nullable
     Incident evaluate(Instant now) {
+        Incident change = null;
         try {
-            Incident change = lifecycle.evaluate(now);
+            change = lifecycle.evaluate(now);
             persist(lifecycle.snapshot(now));
             Optional.ofNullable(lifecycle.open()).ifPresent(board::update);
             failing = false;
-            return change;
         } catch (RuntimeException e) {
             if (!failing) {
                 logger.atError()
@@ -161,14 +161,15 @@ final class TrackedCluster {
                         .log("review_faulty");
             }
             failing = true;
-            return null;
         }
+        // The lifecycle reports a change only once, so it is published even if it could not be persisted.
+        return change;
     }
 
     private void persist(ClusterMemory memory) {
         if (persisted == null ? !memory.isEmpty() : !memory.isAsGoodAs(persisted)) {
-            persisted = memory;
             journal.accept(memory);
+            persisted = memory;
         }
     }
 }

@@ -63,12 +63,20 @@ class IncidentTrackerVertxTest {
     private final SetClock clock = new SetClock(Case.START);
     private final IncidentBoard board = new IncidentBoard();
     private final BlockingQueue<ClusterMemory> journal = new LinkedBlockingQueue<>();
-    private final IncidentTracker desk = new IncidentTracker(board, this::health, journal::add, clock);
+    private final Set<String> unwritable = ConcurrentHashMap.newKeySet();
+    private final IncidentTracker desk = new IncidentTracker(board, this::health, this::persist, clock);
     private final Map<String, VerdictTable> tables = new HashMap<>();
     private final BlockingQueue<Incident> published = new LinkedBlockingQueue<>();
 
     private final Map<String, HealthStatus> statuses =
             new ConcurrentHashMap<>(Map.of("acme", HealthStatus.READY, "lab", HealthStatus.READY));
+
+    private void persist(ClusterMemory memory) {
+        if (unwritable.contains(memory.watched())) {
+            throw new IllegalStateException("injected failure");
+        }
+        journal.add(memory);
+    }
 
     private HealthReport health() {
         Instant now = clock.wall();
@@ -171,16 +179,17 @@ class IncidentTrackerVertxTest {
     }
 
     @Test
-    void aReviewThatFailsTakesNoOtherClusterAlongAndNoLaterReview() throws Exception {
-        Saying partition = Saying.firing(Severity.PAGE).about("partition").after(VerdictState.OK);
-        // In one review, in this order: what was found before must not be lost either.
+    void aFailureInOneClusterLosesNoIncident() throws Exception {
+        unwritable.add("acme");
+        say(down());
         say(down().of("lab"));
-        say(partition.with(Map.of("fragments", List.of("not a text"))));
-        assertThat(next().watched()).isEqualTo("lab");
-        assertThat(board.picture().open()).extracting(Incident::watched).containsExactly("lab");
+        assertThat(List.of(next(), next())).extracting(Incident::watched).containsExactlyInAnyOrder("acme", "lab");
+        assertThat(remembered().watched()).isEqualTo("lab");
 
-        say(partition.with(Map.of("fragments", "[2, 1]")));
-        assertThat(next().watched()).isEqualTo("acme");
+        unwritable.clear();
+        say(Saying.firing(Severity.PAGE).about("round-stall").after(VerdictState.OK));
+        assertThat(next().severity()).isEqualTo(Severity.PAGE);
+        assertThat(remembered().watched()).isEqualTo("acme");
     }
 
     @Test
