@@ -4,6 +4,8 @@ import io.quorumwatch.lab.etcd.Etcd;
 import io.quorumwatch.lab.hashicorp.Consul;
 import io.quorumwatch.lab.hashicorp.Nomad;
 import io.quorumwatch.lab.hashicorp.Vault;
+import io.quorumwatch.lab.patroni.Patroni;
+import io.quorumwatch.lab.zookeeper.ZooKeeper;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +20,9 @@ final class Systems {
             Map.entry("etcd", Etcd::new),
             Map.entry("vault", Vault::new),
             Map.entry("nomad", Nomad::new),
-            Map.entry("consul", Consul::new)));
+            Map.entry("consul", Consul::new),
+            Map.entry("zookeeper", ZooKeeper::new),
+            Map.entry("patroni", Patroni::new)));
 
     private Systems() {}
 

@@ -1,0 +1,122 @@
+package io.quorumwatch.lab.patroni;
+
+import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.CommonFaults;
+import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.Fault.Target;
+import io.quorumwatch.lab.Scenarios;
+import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.testbed.Commands;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Undo;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** Patroni 4 with its default timeouts and asynchronous replication. */
+public final class Patroni implements SystemUnderTest {
+
+    private static final String NOT_STREAMING = "replica-not-streaming";
+    private static final String STORE_FROZEN = "freeze-dcs";
+    private static final String PATRONI_FROZEN = "freeze-patroni";
+    private static final String ISOLATED_REPLICA = "isolate-follower";
+    private static final String ISOLATED_PRIMARY = "isolate-leader";
+
+    /** Outlasts a failover, and the 60 s after which a replica gives up on a silent primary. */
+    private static final Duration FAULT_DURATION = Duration.ofSeconds(100);
+
+    private final Path environment;
+
+    /** The Python environment with Patroni is only needed to create clusters. The lab's etcd must be beside it. */
+    public Patroni(Path environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public String name() {
+        return "patroni";
+    }
+
+    @Override
+    public String versionCommand(Path server) {
+        return "echo $('%s/bin/python' -m patroni --version), $(pg_config --version)".formatted(server);
+    }
+
+    @Override
+    public List<Fault> faults() {
+        // The standard isolation would spare the member's connection to etcd.
+        Stream<Fault> standard = Scenarios.standard(on(PatroniNodes::switchover)).stream()
+                .filter(fault -> !fault.kind().equals(ISOLATED_REPLICA));
+        Stream<Fault> own = Stream.of(
+                Fault.of(ISOLATED_REPLICA, Target.FOLLOWER, on(Patroni::isolate)),
+                Fault.of(ISOLATED_PRIMARY, Target.LEADER, on(Patroni::isolate)),
+                Fault.of(NOT_STREAMING, Target.FOLLOWER, on(PatroniNodes::rejectReplication)),
+                Fault.of(
+                        STORE_FROZEN,
+                        Target.ALL,
+                        (cluster, all) -> ((PatroniNodes) cluster).store().freeze()),
+                Fault.of(PATRONI_FROZEN, Target.LEADER, on((nodes, primary) -> freezePatroniOnly(primary))));
+        return Stream.concat(standard, own)
+                .map(fault -> fault.duration().compareTo(FAULT_DURATION) < 0 ? fault.lasting(FAULT_DURATION) : fault)
+                .toList();
+    }
+
+    private static Fault.Injector on(BiFunction<PatroniNodes, Host, Undo> fault) {
+        return CommonFaults.each((cluster, host) -> fault.apply((PatroniNodes) cluster, host));
+    }
+
+    private static Undo isolate(PatroniNodes nodes, Host member) {
+        List<Host> others = new ArrayList<>(nodes.testbed().others(List.of(member)));
+        others.add(nodes.store());
+        return nodes.testbed().drop(List.of(member), others, 100);
+    }
+
+    /** PostgreSQL keeps accepting writes, also after another node has been promoted. */
+    private static Undo freezePatroniOnly(Host primary) {
+        long pid = primary.pid();
+        Commands.run("kill -STOP %d", pid);
+        return () -> Commands.run("kill -CONT %d", pid);
+    }
+
+    @Override
+    public Cluster create(Testbed testbed, List<Fault> faults) {
+        return new PatroniNodes(environment, testbed);
+    }
+
+    @Override
+    public Set<String> acceptedCauses(String kind) {
+        return switch (kind) {
+            case ISOLATED_PRIMARY -> Set.of("network-partition");
+            case NOT_STREAMING -> Set.of("replica-not-streaming");
+            case STORE_FROZEN -> Set.of("dcs-unreachable");
+            case PATRONI_FROZEN -> Set.of("member-frozen");
+            default -> Scenarios.acceptedCauses(kind);
+        };
+    }
+
+    /** The leader key expires after 30 s, and the replicas notice that within one loop of 10 s. */
+    @Override
+    public Duration election() {
+        return Duration.ofSeconds(40);
+    }
+
+    @Override
+    public boolean risksSplitBrain(String kind) {
+        return kind.equals(PATRONI_FROZEN);
+    }
+
+    @Override
+    public boolean needsMajority() {
+        return false;
+    }
+
+    @Override
+    public boolean isRecorded(String line) {
+        return !line.startsWith("#");
+    }
+}

@@ -1,0 +1,187 @@
+package io.quorumwatch.lab.patroni;
+
+import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.testbed.Commands;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Patroni nodes with one etcd on a host of its own. */
+final class PatroniNodes implements Cluster {
+
+    private static final int API_PORT = 8008;
+    private static final String TRUST_ALL = "host all all all trust\nhost replication all all trust\n";
+
+    /** Returns the timeline, with which the name of a WAL file starts. */
+    private static final String INSERT =
+            "INSERT INTO writes VALUES (%d, repeat('x', %d)) RETURNING left(pg_walfile_name(pg_current_wal_lsn()), 8)";
+
+    private final Path environment;
+    private final Testbed testbed;
+    private final Host store;
+    private final String binaries = Commands.output("pg_config --bindir").strip();
+    private final AtomicLong rows = new AtomicLong();
+
+    /** The members that have confirmed a write, by timeline. */
+    private final ConcurrentSkipListMap<String, Host> primaries = new ConcurrentSkipListMap<>();
+
+    PatroniNodes(Path environment, Testbed testbed) {
+        this.environment = environment;
+        this.testbed = testbed;
+        store = testbed.addService();
+        String url = "http://" + store.address() + ":2379";
+        store.start(List.of(
+                environment.resolveSibling("etcd-lab").toString(),
+                "--data-dir=" + store.disk().resolve("etcd"),
+                "--listen-client-urls=" + url,
+                "--advertise-client-urls=" + url));
+    }
+
+    @Override
+    public Testbed testbed() {
+        return testbed;
+    }
+
+    Host store() {
+        return store;
+    }
+
+    @Override
+    public void start(Host member) {
+        Path configuration = member.write("patroni.yaml", """
+                scope: lab
+                name: %1$s
+                restapi: {listen: "%2$s:8008", connect_address: "%2$s:8008"}
+                etcd3: {host: "%3$s:2379"}
+                bootstrap:
+                  dcs: {postgresql: {use_pg_rewind: true}}
+                  initdb: [data-checksums, no-sync, {locale: C}]
+                  pg_hba: [host all all all trust, host replication all all trust]
+                postgresql:
+                  listen: "%2$s:5432"
+                  connect_address: "%2$s:5432"
+                  data_dir: %4$s/data
+                  bin_dir: %5$s
+                  pgpass: %4$s/pgpass
+                  authentication: {superuser: {username: postgres}, replication: {username: replicator}}
+                  parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap}
+                  basebackup: {checkpoint: fast}
+                """.formatted(
+                        member.name(), member.address(), store.address(), member.disk(), binaries));
+        // PostgreSQL refuses to run as root, so it gets a user namespace in which the lab's user has another id.
+        member.start(List.of(
+                "unshare",
+                "--map-user=nobody",
+                "--ipc",
+                environment.resolve("bin/python").toString(),
+                "-m",
+                "patroni",
+                configuration.toString()));
+    }
+
+    @Override
+    public void initialize() {
+        Time.require(
+                "a primary accepts writes",
+                Duration.ofMinutes(2),
+                () -> leader().filter(primary -> Postgres.query(
+                                                primary,
+                                                "CREATE TABLE IF NOT EXISTS writes (id bigint PRIMARY KEY, value text)",
+                                                deadline())
+                                        .isPresent()
+                                && write(primary, 1))
+                        .isPresent());
+    }
+
+    /** A replica takes no writes, so it counts as serving if it shows a row that was just written to the newest primary. */
+    @Override
+    public boolean write(Host member, int bytes) {
+        long deadline = deadline();
+        long row = rows.incrementAndGet();
+        String role =
+                Postgres.query(member, "SELECT pg_is_in_recovery()", deadline).orElse("");
+        if (role.equals("f")) {
+            return insert(member, row, bytes, deadline);
+        }
+        Map.Entry<String, Host> primary = primaries.lastEntry();
+        return role.equals("t")
+                && primary != null
+                && insert(primary.getValue(), row, bytes, deadline)
+                && Time.await(
+                        Duration.ofMillis(deadline - Time.now()),
+                        () -> Postgres.query(member, "SELECT count(*) FROM writes WHERE id = " + row, deadline)
+                                .equals(Optional.of("1")));
+    }
+
+    private boolean insert(Host primary, long row, int bytes, long deadline) {
+        Optional<String> timeline = Postgres.query(primary, INSERT.formatted(row, bytes), deadline);
+        timeline.ifPresent(id -> primaries.put(id, primary));
+        return timeline.isPresent();
+    }
+
+    private static long deadline() {
+        return Time.now() + Http.TIMEOUT.toMillis();
+    }
+
+    @Override
+    public Optional<Host> leader() {
+        return testbed.hosts().stream()
+                .filter(host -> Http.send(host, API_PORT, "GET /primary", "").ok())
+                .findFirst();
+    }
+
+    /** What {@code patronictl switchover} requests. */
+    Undo switchover(Host primary) {
+        Http.Response response = Http.send(
+                primary,
+                API_PORT,
+                Duration.ofSeconds(30),
+                "POST /switchover",
+                "{\"leader\":\"" + primary.name() + "\"}");
+        if (!response.ok()) {
+            throw new IllegalStateException("the switchover failed: " + response);
+        }
+        return Undo.NOTHING;
+    }
+
+    /** Makes the primary refuse the replica, as a wrong pg_hba.conf does. */
+    Undo rejectReplication(Host replica) {
+        Host primary = leader().orElseThrow();
+        allow(primary, "host replication all " + replica.address() + "/32 reject\n" + TRUST_ALL);
+        execute(
+                primary,
+                "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE application_name = '" + replica.name()
+                        + "'");
+        return () -> allow(primary, TRUST_ALL);
+    }
+
+    private static void allow(Host primary, String rules) {
+        Path unused = primary.write("data/pg_hba.conf", rules);
+        execute(primary, "SELECT pg_reload_conf()");
+    }
+
+    private static void execute(Host host, String sql) {
+        if (!Postgres.query(host, sql, deadline()).equals(Optional.of("t"))) {
+            throw new IllegalStateException(sql + " failed on " + host.name());
+        }
+    }
+
+    @Override
+    public int peerPort() {
+        return Postgres.PORT;
+    }
+
+    @Override
+    public String configuration(Host member) {
+        return "{name: %s, metrics: 'http://%s:%d'}".formatted(member.name(), member.address(), API_PORT);
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorumwatch.lab.zookeeper;
+
+import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.Time;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+
+/** Enough of ZooKeeper's client protocol for one write. The official client would retry, and so hide failures. */
+final class ZooKeeperClient {
+
+    private static final int SESSION_TIMEOUT_MILLIS = 10_000;
+    private static final int PASSWORD_BYTES = 16;
+    private static final int SET_DATA = 5;
+    private static final int CLOSE_SESSION = -11;
+    private static final int ANY_VERSION = -1;
+
+    /** A reply starts with the request's id and a zxid. */
+    private static final int ERROR_OFFSET = 12;
+
+    private ZooKeeperClient() {}
+
+    /** Sets the data of the root znode in a new session, and returns whether the server confirmed it in time. */
+    static boolean setRoot(InetSocketAddress server, byte[] data) {
+        long deadline = Time.now() + Http.TIMEOUT.toMillis();
+        try (Socket socket = new Socket()) {
+            socket.connect(server, (int) Http.TIMEOUT.toMillis());
+            send(socket, connectRequest());
+            ByteBuffer unused = receive(socket, deadline);
+            send(socket, setDataRequest(data));
+            boolean confirmed = receive(socket, deadline).getInt(ERROR_OFFSET) == 0;
+            send(socket, ByteBuffer.allocate(8).putInt(2).putInt(CLOSE_SESSION));
+            return confirmed;
+        } catch (IOException failed) {
+            return false;
+        }
+    }
+
+    /** The protocol version, last zxid, timeout, session id, password and read-only flag. */
+    private static ByteBuffer connectRequest() {
+        return ByteBuffer.allocate(64)
+                .putInt(0)
+                .putLong(0)
+                .putInt(SESSION_TIMEOUT_MILLIS)
+                .putLong(0)
+                .putInt(PASSWORD_BYTES)
+                .put(new byte[PASSWORD_BYTES])
+                .put((byte) 0);
+    }
+
+    private static ByteBuffer setDataRequest(byte[] data) {
+        return ByteBuffer.allocate(32 + data.length)
+                .putInt(1)
+                .putInt(SET_DATA)
+                .putInt(1)
+                .put((byte) '/')
+                .putInt(data.length)
+                .put(data)
+                .putInt(ANY_VERSION);
+    }
+
+    private static void send(Socket socket, ByteBuffer message) throws IOException {
+        message.flip();
+        ByteBuffer frame = ByteBuffer.allocate(4 + message.remaining());
+        socket.getOutputStream()
+                .write(frame.putInt(message.remaining()).put(message).array());
+    }
+
+    private static ByteBuffer receive(Socket socket, long deadline) throws IOException {
+        socket.setSoTimeout((int) Math.max(1, deadline - Time.now()));
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        byte[] message = new byte[in.readInt()];
+        in.readFully(message);
+        return ByteBuffer.wrap(message);
+    }
+}

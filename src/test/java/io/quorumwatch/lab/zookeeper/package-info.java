@@ -1,0 +1,5 @@
+/** ZooKeeper in the fault lab. */
+@NullMarked
+package io.quorumwatch.lab.zookeeper;
+
+import org.jspecify.annotations.NullMarked;
