@@ -31,6 +31,11 @@ netsy: [leader-absent, leader-multiple, leader-churn, election-fruitless, electo
   primary-elections-failing, registration-slow, registration-retrying, node-deregistered,
   local-db-rebuilt, compaction-failing, compaction-slow, compaction-blocked, snapshot-failing,
   snapshot-stale, proxy-requests-failing, client-requests-slow]
+patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-missing,
+  partition, bond-flapping, quorum-lost, quorum-margin, member-lagging, catch-up-stuck,
+  member-not-serving, member-down, connections-failing, certificate-expiring, crash-loop,
+  watcher-blind, cluster-not-ready, postgres-stopped, dcs-unreachable, replica-not-streaming,
+  replay-behind, failover-paused]
 zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, member-not-serving, round-stall,
@@ -42,3 +47,7 @@ zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-
 zksync: [member-down, connections-failing, certificate-expiring, member-booting, component-affected,
   member-unready, data-diverged, sync-behind, watcher-blind, cluster-not-ready, chain-unavailable,
   component-stalled, node-rolled-back]
+zookeeper: [leader-absent, leader-multiple, leader-churn, bond-missing, partition,
+  bond-flapping, quorum-lost, quorum-margin, member-lagging, catch-up-stuck, fsync-slow,
+  member-not-serving, member-down, connections-failing, certificate-expiring, member-booting,
+  crash-loop, watcher-blind, cluster-not-ready, digest-mismatch, file-descriptors-low]

@@ -282,6 +282,20 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the database is close to its quota{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The database uses more than 95 % of its quota. Writes are rejected once it reaches the quota. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchDcsUnreachable
+        expr: quorumwatch:condition_firing:alerting{condition="dcs-unreachable"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node cannot reach the DCS{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Patroni has not reached the distributed configuration store for 20 seconds, or its loop is stuck. This text quotes default thresholds; the cluster's may differ. Check the DCS and the network path to it from the node's host; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS is back. Do not promote a node with pg_ctl, because that can give two primaries. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchDigestMismatch
+        expr: quorumwatch:condition_firing:alerting{condition="digest-mismatch"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the data of the server differs from the leader''s{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'The digest of its data tree did not match that of a transaction or snapshot. It keeps serving clients. This text quotes default thresholds; the cluster''s may differ. Move clients away from the server, and keep a copy of dataDir and dataLogDir of every server. Then compare /commands/hash on their AdminServers: it lists recent digests by zxid, and the server that differs from the majority is the damaged one. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchDiscoverySlow
         expr: quorumwatch:condition_firing:alerting{condition="discovery-slow"}
         labels:
@@ -317,6 +331,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: a log line requires escalation to the security team{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: In the last 30 minutes, a log showed an unexplained commit or revert, a record with the wrong number of servers, a duplicate client ID or a wrong universe. Preserve the logs and escalate. Keep the logs of the member and escalate to the zipnet maintainers. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchFailoverPaused
+        expr: quorumwatch:condition_firing:alerting{condition="failover-paused"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: automatic failover is paused{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The cluster is in maintenance mode, so no replica would replace a failed primary. This text quotes default thresholds; the cluster's may differ. Run `patronictl resume` when the maintenance is finished. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchFileDescriptorsLow
         expr: quorumwatch:condition_firing:alerting{condition="file-descriptors-low"}
         labels:
@@ -344,7 +365,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: write-ahead log fsync is slow{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The 99th percentile of write-ahead log fsync latency is above 0.5 s. A slow disk delays heartbeats and can cause elections. This text quotes default thresholds; the cluster's may differ. Run `iostat -x 1 5` on the member's host and check for other writers. Consider a dedicated disk for the WAL of the member (--wal-dir). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The 99th percentile of write-ahead log fsync latency is above 0.5 s. A slow disk delays heartbeats and can cause elections. This text quotes default thresholds; the cluster's may differ. Run `iostat -x 1 5` on the member's host and check for other writers on the disk of the member. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchGrpcErrorRateHigh
         expr: quorumwatch:condition_firing:alerting{condition="grpc-error-rate-high"}
         labels:
@@ -604,6 +625,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: network latency between members is high{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The 99th percentile of the round-trip time to a peer is above 0.15 s. This text quotes default thresholds; the cluster's may differ. Check for packet loss and full queues between the member and its peers (`mtr`, `ss -ti`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchPostgresStopped
+        expr: quorumwatch:condition_firing:alerting{condition="postgres-stopped"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: PostgreSQL is not running on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup. This text quotes default thresholds; the cluster's may differ. Run `patronictl list` to see the state of the node. Unless it is being created, read the Patroni and PostgreSQL logs on the node's host and check the free space with `df`. Patroni does not start PostgreSQL while the cluster is paused. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchPrimaryElectionsFailing
         expr: quorumwatch:condition_firing:alerting{condition="primary-elections-failing"}
         labels:
@@ -667,6 +695,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node was slow to register with the Elector{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Registration took more than 10 seconds when the node started. This text quotes default thresholds; the cluster's may differ. Check the latency from the node's host to the Elector and to object storage, and that only one Elector updates the member list. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchReplayBehind
+        expr: quorumwatch:condition_firing:alerting{condition="replay-behind"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node is slow to replay WAL{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: More than 16777216 bytes have been received but not replayed. Queries see old data, and a promotion would take longer. This text quotes default thresholds; the cluster's may differ. Run `SELECT pg_is_wal_replay_paused()` on the node, and look for long queries in pg_stat_activity, which delay replay. Then check its disk with `iostat -x 1 5`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchReplicaDataGap
         expr: quorumwatch:condition_firing:alerting{condition="replica-data-gap"}
         labels:
@@ -674,6 +709,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node is missing records and serves incomplete reads{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The replication stream started after the last revision that the Replica held. Its revision metrics do not show this. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchReplicaNotStreaming
+        expr: quorumwatch:condition_firing:alerting{condition="replica-not-streaming"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node is not streaming from the primary{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The replica reaches the DCS, which names a primary, but has no replication connection. This text quotes default thresholds; the cluster's may differ. Read the PostgreSQL log of the node, which says why it cannot stream from the primary. Check the PostgreSQL port, pg_hba.conf and the replication password. If the WAL that it needs has been removed, it must be rebuilt; see `patronictl reinit --help`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchReplicaReceiptsStale
         expr: quorumwatch:condition_firing:alerting{condition="replica-receipts-stale"}
         labels:
@@ -758,6 +800,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: The latest snapshot is stale{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: No snapshot has been created for more than 86400 seconds although enough records were written. This text quotes default thresholds; the cluster's may differ. Check the snapshot thresholds, the free disk space on the node's host and write access to the bucket, and search the log of the node on its host for "snapshot". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchSplitBrainRisk
+        expr: quorumwatch:condition_firing:alerting{condition="split-brain-risk"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: a former primary is unreachable and may still accept writes{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Another node has taken over from a primary that was not seen to step down, and nothing stops both from accepting writes. It pages if the former one does not respond, and warns if its port refuses connections. The node was the primary and may still accept writes. Keep clients away from it, or power off the node's host, until it has rejoined as a replica. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchStorageRetryPressure
         expr: quorumwatch:condition_firing:alerting{condition="storage-retry-pressure"}
         labels:

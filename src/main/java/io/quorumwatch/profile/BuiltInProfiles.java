@@ -34,7 +34,7 @@ final class BuiltInProfiles {
 
     /** The profiles that a cluster can use. */
     static final Set<String> NAMES = Collections.unmodifiableSortedSet(
-            new TreeSet<>(Set.of("etcd", "interop", "mosaik", "netsy", "zipnet", "zksync")));
+            new TreeSet<>(Set.of("etcd", "interop", "mosaik", "netsy", "zipnet", "zksync", "patroni", "zookeeper")));
 
     /** The names that a user's profile cannot take. It replaces any other built-in profile, whose name was free in earlier releases. */
     static final Set<String> RESERVED =

@@ -25,7 +25,7 @@ class RunbookWordingTest {
 
     private static final Set<String> ACRONYMS = Set.of(
             "API", "CORRUPT", "CPU", "DHT", "DNS", "GET", "HTTP", "JSON", "LAN", "MB", "MR_TD", "NOSPACE", "NTP", "RPC",
-            "HTTPS", "SIGTERM", "TLS", "URL", "WAL");
+            "DCS", "HTTPS", "REST", "SIGTERM", "TLS", "URL", "WAL");
 
     @TempDir
     private Path directory;

@@ -33,7 +33,7 @@ class ProfilesTest {
     void theJarsProfilesAreRightAndOverrideOnlyWhatTheCatalogueHas() {
         ConfigVocabulary vocabulary = new ProfileVocabulary(profiles, Condition.keys(), Limit.ranges());
 
-        assertThat(vocabulary.profiles()).containsExactly("etcd", "interop", "mosaik", "netsy", "zipnet", "zksync");
+        assertThat(vocabulary.profiles()).containsExactly("etcd", "interop", "mosaik", "netsy", "patroni", "zipnet", "zksync", "zookeeper");
         assertThat(vocabulary.profiles())
                 .allSatisfy(name -> assertThat(vocabulary.profile(name)).isNotNull());
         assertThat(vocabulary.profile("zipnet").defaultRole()).isEqualTo("committee");
@@ -88,7 +88,7 @@ class ProfilesTest {
     void anUnknownProfileIsNamedTogetherWithTheKnownOnes() {
         assertThatThrownBy(() -> profiles.profile("zip"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("no profile 'zip', expected one of [etcd, interop, mosaik, netsy, zipnet, zksync]");
+                .hasMessage("no profile 'zip', expected one of [etcd, interop, mosaik, netsy, patroni, zipnet, zksync, zookeeper]");
     }
 
     @Test

@@ -1,0 +1,122 @@
+# PostgreSQL under Patroni, read through Patroni's REST API. Tested with Patroni 4.1.5 and PostgreSQL 15.
+
+extends: raft
+topology: external
+terminology: {member: node, leader: primary, follower: replica, index: WAL position}
+
+# /cluster is not read: it blocks without the DCS, and drops a dead member instead of reporting it.
+pages: {format: none}
+requests:
+  status: {path: /patroni}
+
+parameters:
+  # Patroni's ttl.
+  election-timeout: {type: duration, default: 30s}
+
+limits:
+  # In bytes: one WAL segment.
+  raft-lag-entries: 16777216
+
+signals:
+  in-group: [{request: status, field: /state, equals: running}]
+  # Only a running primary has this position, whether or not it holds the leader lock. The role outlasts PostgreSQL.
+  leads:
+    - &writable {request: status, field: /xlog/location, above: 0}
+    - {request: status, field: /role, equals: standby_leader}
+  hears-leader:
+    - *writable
+    - {request: status, field: /role, equals: standby_leader, zero-is-absent: true}
+    # In failsafe mode the primary calls each replica instead of renewing its lock.
+    - {request: status, field: /failsafe_mode_is_active, zero-is-absent: true}
+    # Replicas keep streaming from a primary that has demoted itself.
+    - {request: status, field: /cluster_unlocked, equals: false}
+    - &streaming {request: status, field: /replication_state, equals: streaming, missing: 0}
+  term: [{request: status, field: /timeline}]
+  commit-index:
+    - {request: status, field: /xlog/location}
+    - {request: status, field: /xlog/received_location, zero-is-absent: true}
+    - &replayed {request: status, field: /xlog/replayed_location, zero-is-absent: true}
+  replayed-position: [*replayed, {request: status, field: /xlog/location}]
+  replica: [{request: status, field: /role, equals: replica}]
+  streaming: [*streaming]
+  locked: [{request: status, field: /cluster_unlocked, equals: false, missing: 1}]
+  dcs-last-seen: [{request: status, field: /dcs_last_seen}]
+  paused: [{request: status, field: /pause, missing: 0}]
+  paused-primary: [{request: status, field: /pause, missing: 0, only-when-leading: true, by-one-member: true}]
+  synchronous:
+    - {request: status, field: /sync_standby}
+    - {request: status, field: /quorum_standby, missing: 0}
+
+identity: [{request: status, field: /patroni/name}]
+restart: {start-time: {request: status, field: /postmaster_start_time}}
+
+charts:
+  lag: {title: WAL bytes behind the primary, computed: lag}
+  wal: {title: WAL bytes per second, rate: commit-index}
+
+restart-advice:
+  ignore: [failover-paused]
+  refuse:
+    - {signal: paused-primary, message: "The cluster is paused, so no replica would take over from {member}. Run `patronictl resume` first."}
+  warn:
+    - {signal: leads, message: "Run `patronictl switchover` first to choose the new primary."}
+    - {signal: synchronous, message: "{member} is a synchronous standby, so commits may wait until Patroni has chosen another."}
+
+conditions:
+  # Longer than a switchover. A failover takes up to ttl plus loop_wait.
+  leader-absent: {warning: 15s, page: 1m}
+  leader-multiple: {warning: 3s, page: 5s, summary: "more than one node accepts writes"}
+  quorum-margin: {summary: "no replica could take over from the primary"}
+  member-lagging: {description: "A replica has received more than {raft-lag-entries} bytes of WAL less than the primary has written."}
+  catch-up-stuck: {description: "A replica is more than {raft-lag-entries} bytes behind, and is not catching up."}
+  # postgres-stopped is more specific.
+  member-booting: off
+  # No signal shows heartbeats, elections or waiting writes.
+  member-hung: off
+  election-fruitless: off
+  commit-frozen: off
+  # An asynchronous failover discards the former primary's last WAL by design.
+  history-rewritten: off
+  history-diverging: off
+
+rules:
+  postgres-stopped:
+    value: in-group
+    below: 1
+    for: 30s
+    summary: "PostgreSQL is not running on {member}"
+    description: Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup.
+  dcs-unreachable:
+    concern: leader
+    value: &dcs-silence {unchanged: dcs-last-seen}
+    # loop_wait plus retry_timeout, after which a primary demotes itself.
+    above: 20s
+    summary: "{member} cannot reach the DCS"
+    description: Patroni has not reached the distributed configuration store for {threshold} seconds, or its loop is stuck.
+  replica-not-streaming:
+    concern: raft
+    value: streaming
+    below: 1
+    when: [replica, in-group, locked, {value: *dcs-silence, below: 15s}]
+    for: 20s
+    summary: "{member} is not streaming from the primary"
+    description: The replica reaches the DCS, which names a primary, but has no replication connection.
+  replay-behind:
+    concern: raft
+    value: {difference: [commit-index, replayed-position]}
+    above: raft-lag-entries
+    for: 5m
+    summary: "{member} is slow to replay WAL"
+    description: More than {threshold} bytes have been received but not replayed. Queries see old data, and a promotion would take longer.
+    remedy: >-
+      Run `SELECT pg_is_wal_replay_paused()` on {member}, and look for long queries in pg_stat_activity, which delay replay. Then check its
+      disk with `iostat -x 1 5`.
+  failover-paused:
+    concern: leader
+    scope: leader
+    value: paused
+    above: 0
+    for: 1h
+    summary: automatic failover is paused
+    description: The cluster is in maintenance mode, so no replica would replace a failed primary.
+    remedy: Run `patronictl resume` when the maintenance is finished.

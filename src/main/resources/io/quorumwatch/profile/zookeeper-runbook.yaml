@@ -1,0 +1,34 @@
+causes:
+  digest-mismatch:
+    summary: The data of a server differs from the leader's.
+    when: [digest-mismatch]
+    data-at-risk: true
+    remedy: >-
+      Move clients away from {member}, and keep a copy of dataDir and dataLogDir of every server. Then compare /commands/hash on their
+      AdminServers: it lists recent digests by zxid, and the server that differs from the majority is the damaged one.
+
+remedies:
+  wrong-url: >-
+    Set the URL of {member} (now {url}) to its AdminServer, which listens on `admin.serverPort` (8080 by default). The client port does
+    not speak HTTP.
+  network-partition:
+    - if: [detail.cut_off=true, detail.majority=true]
+      step:
+        - "{member} is not in the quorum."
+        - &sides >-
+          Check the network between the {detail.sides}: both ports of each `server.N` line in zoo.cfg, usually 2888 and 3888. If they are
+          open, read the server logs for election, authentication and synchronisation errors.
+        - &majority Do not restart servers on the majority side.
+    - if: [detail.majority=true]
+      step: [*sides, *majority]
+    - step: [*sides, "Do not restart any server, because that does not reconnect them."]
+  member-frozen: >-
+    {process-state}. A long garbage collection or swapping also stops a server, so check `vmstat 1`. If it does not resume, {restart}.
+  member-never-joined: Check that the file myid of {member} matches its `server.N` line, and that those lines are the same on every server.
+  disk-slow: Run `iostat -x 1 5` on {host}. Give the transaction log of {member} a disk of its own with `dataLogDir`.
+  unmonitored-member-down: >-
+    Look up server {detail.id} in /commands/voting_view on the AdminServer of a serving server. Start it if it is down, and make sure that
+    the agent's configuration or discovery lists it.
+  quorum-lost.first: >-
+    Run `zkServer.sh status` on each server, and start the stopped ones with their data. A server without a quorum reports that it is
+    probably not running even though it is, so check its process too.
