@@ -22,7 +22,9 @@ public enum How implements Word {
     /** 99th percentile of a histogram over the last looks; the greatest where there are several histograms. */
     P99,
     /** Not on a page: the profile's deriver concludes it from how the families change. */
-    DERIVED;
+    DERIVED,
+    /** 1 while most recent attempts failed. The two families are a counter of failures and one of all attempts; an absent one is 0. */
+    MOSTLY_FAILING;
 
     /** The word in a profile's file, in kebab-case. */
     @Override

@@ -48,7 +48,11 @@ final class RequestParser {
 
     private static JsonRequest request(String name, ProfileNode node) {
         Layers.checkName(name, node);
-        node.allowOnly("path", "port", "body", "statuses", "every");
+        node.allowOnly("path", "port", "body", "statuses", "every", "needs-credentials");
+        boolean needsCredentials = node.get("needs-credentials").flag();
+        if (needsCredentials && !node.has("every")) {
+            throw node.invalid("needs-credentials without every", "a background request, because it may be left out");
+        }
         long port = node.has("port") ? node.get("port").wholeNumber() : 0;
         if (node.has("port") && (port < 1 || port > MAX_PORT)) {
             throw node.get("port").invalid("a port from 1 to " + MAX_PORT);
@@ -63,7 +67,8 @@ final class RequestParser {
                                 .map(RequestParser::status)
                                 .collect(Collectors.toSet())
                         : Set.of(200),
-                node.has("every") ? age(node.get("every")) : null);
+                node.has("every") ? age(node.get("every")) : null,
+                needsCredentials);
     }
 
     private static String body(ProfileNode node) {

@@ -103,12 +103,12 @@ final class Sources {
         entry.get("not-labels")
                 .entries()
                 .forEach((label, value) -> filters.add(new LabelFilter(label, labelValues(value), true)));
-        return source(
-                entry,
-                metrics(entry.get("metrics")),
-                labels,
-                entry.get("how").oneOf(List.of(How.values()), How.VALUE),
-                filters);
+        List<String> metrics = metrics(entry.get("metrics"));
+        How how = entry.get("how").oneOf(List.of(How.values()), How.VALUE);
+        if (how == How.MOSTLY_FAILING && metrics.size() != 2) {
+            throw entry.get("metrics").invalid("two counters: the failures, then all attempts");
+        }
+        return source(entry, metrics, labels, how, filters);
     }
 
     private Source source(

@@ -257,7 +257,13 @@ public final class ClusterReader implements LookReader {
 
     private Signals.Builder signals(Look look, PageIndex page, Derivation derivation, MemberMemory memory) {
         SignalSources sources = new SignalSources(
-                page, derivation.scope(), profile.links(), derivation.signals(), memory.percentiles, look.answeredAt());
+                page,
+                derivation.scope(),
+                profile.links(),
+                derivation.signals(),
+                memory.percentiles,
+                memory.attempts,
+                look.answeredAt());
         Signals.Builder signals = new Signals.Builder();
         BiPredicate<Signal, Source> allowed = (signal, source) -> allowed(signal, source, signals);
         Map<Signal, List<Source>> sourced = derivation.foreign()

@@ -23,6 +23,7 @@ final class MemberMemory {
     private @Nullable String identity;
 
     final SparingPercentiles percentiles = new SparingPercentiles();
+    final FailingAttempts attempts = new FailingAttempts();
     final Peers peers = new Peers();
     final Hearing hearing = new Hearing();
     final StaleGauges gauges = new StaleGauges();
@@ -86,6 +87,7 @@ final class MemberMemory {
     /** Begins anew with what is remembered with its time. */
     void forgetTimes() {
         percentiles.forget();
+        attempts.forget();
         hearing.forget();
         gauges.clear();
         leads = Double.NaN;

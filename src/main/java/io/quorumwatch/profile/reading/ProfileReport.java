@@ -115,8 +115,8 @@ public record ProfileReport(
                 instance == null && instances.size() == 1 ? instances.iterator().next() : instance;
         Scope scope =
                 new Scope(instances.isEmpty() ? null : meant, group == null ? List.copyOf(groups) : List.of(group));
-        SignalSources sources =
-                new SignalSources(index, scope, profile.links(), derived, new SparingPercentiles(), Instant.EPOCH);
+        SignalSources sources = new SignalSources(
+                index, scope, profile.links(), derived, new SparingPercentiles(), new FailingAttempts(), Instant.EPOCH);
         List<Finding> found = new ArrayList<>();
         Set<Signal> missing = EnumSet.noneOf(Signal.class);
         for (Map.Entry<Signal, List<Source>> entry : profile.signalsOf(role).entrySet()) {
@@ -185,7 +185,7 @@ public record ProfileReport(
         if (source.fallback()) {
             return Kind.FALLBACK;
         }
-        if (source.how() == How.DERIVED || source.how() == How.P99) {
+        if (source.how() == How.DERIVED || source.how() == How.P99 || source.how() == How.MOSTLY_FAILING) {
             return Kind.OVER_TIME;
         }
         return source.documented() ? Kind.DOCUMENTED : Kind.OWN;

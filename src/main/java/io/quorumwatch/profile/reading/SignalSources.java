@@ -22,6 +22,7 @@ final class SignalSources {
     private final @Nullable LinkRule links;
     private final Signals derived;
     private final SparingPercentiles percentiles;
+    private final FailingAttempts attempts;
     private final Instant at;
     private double value = Double.NaN;
 
@@ -34,12 +35,14 @@ final class SignalSources {
             @Nullable LinkRule links,
             Signals derived,
             SparingPercentiles percentiles,
+            FailingAttempts attempts,
             Instant at) {
         this.page = page;
         this.links = links;
         this.scope = scope;
         this.derived = derived;
         this.percentiles = percentiles;
+        this.attempts = attempts;
         this.at = at;
     }
 
@@ -94,9 +97,18 @@ final class SignalSources {
         return switch (source.how()) {
             case VALUE -> only(source, group);
             case P99 -> percentiles.greatest(source, group, () -> buckets(source, group), at);
+            case MOSTLY_FAILING ->
+                attempts.mostlyFail(source, total(source, 0, group), total(source, 1, group), at) ? 1 : 0;
             case DERIVED -> Double.NaN;
             default -> all(source, group);
         };
+    }
+
+    private double total(Source source, int family, String group) {
+        return page.samples(source.families().get(family)).stream()
+                .filter(sample -> isMeant(sample, source, group))
+                .mapToDouble(Sample::value)
+                .sum();
     }
 
     private double only(Source source, String group) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param statuses the HTTP statuses whose responses are read
  * @param every null if the request is part of every scrape, which fails with it. Otherwise it is repeated this often in the background,
  *     where it can neither delay nor fail a scrape
+ * @param needsCredentials whether it is left out for a member without credentials, which would only log its refusal
  */
 public record JsonRequest(
         String name,
@@ -21,7 +22,8 @@ public record JsonRequest(
         int port,
         @Nullable String body,
         Set<Integer> statuses,
-        @Nullable Duration every) {
+        @Nullable Duration every,
+        boolean needsCredentials) {
 
     /** The size limit of a response. */
     public static final int MAX_BODY_BYTES = 256 * 1024;

@@ -36,6 +36,14 @@ record Target(
                 parts.host(), parts.port(), parts.tls(), parts.path(), parts.authority(), parts.verifiedName(), access);
     }
 
+    /** A configured header may hold a token. */
+    boolean hasCredentials() {
+        return access.bearerTokenFile() != null
+                || access.basicUser() != null
+                || access.client().authorization() != null
+                || !access.client().headers().isEmpty();
+    }
+
     Endpoint endpoint() {
         return new Endpoint(host, port, tls, path, authority, access);
     }

@@ -73,10 +73,14 @@ class JsonRequestsVertxTest {
     }
 
     private void scrape(String profile, String url, String timeout) throws Exception {
+        scrape(profile, url, timeout, "headers: {X-Key: k}, ");
+    }
+
+    private void scrape(String profile, String url, String timeout, String credentials) throws Exception {
         ClusterConfig cluster = CustomProfiles.cluster(
                 profile,
-                "poll-every: %s, scrape-timeout: %s, headers: {X-Key: k}, members: [{name: m, metrics: '%s'}]"
-                        .formatted(timeout, timeout, url));
+                "poll-every: %s, scrape-timeout: %s, %smembers: [{name: m, metrics: '%s'}]"
+                        .formatted(timeout, timeout, credentials, url));
         MemberScraper scraper = new MemberScraper(
                 Profiles.load()::readerFor,
                 readings::add,
@@ -159,6 +163,17 @@ class JsonRequestsVertxTest {
 
         assertThat(reading.signals().isTrue(Signal.LEADS)).isTrue();
         assertThat(reading.status().probesUnavailable()).contains("request other fails (status 403)", "credentials");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 1", "'headers: {X-Key: k}, ', 2"})
+    void aRequestThatNeedsCredentialsIsSentOnlyWithThem(String credentials, int requests) throws Exception {
+        String profile =
+                "pages: {format: none}\nrequests: {self: {path: /self}, other: {path: /other, every: 1m, needs-credentials: true}}\n";
+        scrape(profile + SIGNALS, "http://127.0.0.1:" + server(replying(200, "{}")), "30s", credentials);
+
+        assertThat(next().status().probesUnavailable()).isNull();
+        assertThat(received).hasSize(requests);
     }
 
     @Test
