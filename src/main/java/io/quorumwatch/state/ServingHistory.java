@@ -114,6 +114,9 @@ record ServingHistory(
     }
 
     private @Nullable Serving confirmedFault(ClusterState cluster, Symptoms symptoms, Instant now) {
+        if (detachedSince != null && symptoms.isMajorityStopped()) {
+            return new Serving(Reason.NO_LEADER, detachedSince);
+        }
         if (hasLasted(detachedSince, CLIENT_TIMEOUT, cluster, now)) {
             return new Serving(symptoms.othersHaveLeader() ? Reason.CUT_OFF : Reason.NO_LEADER, detachedSince);
         }

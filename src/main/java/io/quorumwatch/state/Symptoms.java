@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import java.time.Instant;
 import java.util.Collections;
@@ -65,7 +66,7 @@ final class Symptoms {
 
     /** Whether the member has no working connection to a leader that has a majority. */
     boolean isDetached() {
-        if (signals.isFalse(Signal.HEARS_LEADER)) {
+        if (signals.isFalse(Signal.HEARS_LEADER) || isMajorityStopped()) {
             return true;
         }
         // Link gauges can outlast a fault, so a passing health check overrules them.
@@ -78,6 +79,26 @@ final class Symptoms {
         }
         ObservedMember leader = cluster.soleLeader(now);
         return leader == null ? nobodyLeads() : Objects.equals(member.linkTo(leader), false);
+    }
+
+    /**
+     * Whether so many voters have stopped or left the group that there can be no leader. Followers that connect only to the leader need
+     * their own timeout to notice, and no election is worth waiting for.
+     */
+    boolean isMajorityStopped() {
+        if (plan.catalogue().topology() != Topology.LEADER) {
+            return false;
+        }
+        Membership membership = cluster.membership();
+        long stopped = cluster.members().stream()
+                .filter(peer -> membership.voters().contains(peer.name()))
+                .filter(peer -> peer.up()
+                        ? peer.signals().isFalse(Signal.IN_GROUP)
+                        : peer.lastSuccess() != null
+                                && peer.reachability(now) == Reachability.REFUSED
+                                && !Objects.equals(member.linkTo(peer), true))
+                .count();
+        return membership.votes() - stopped < membership.majority();
     }
 
     /** For a member that does not report whether it hears a leader. A voter that is not watched may lead. */
@@ -111,8 +132,14 @@ final class Symptoms {
         return listenerFull
                 || status.alarmed()
                 || signals.isTrue(Signal.UNREADY)
+                || forwardsToUnreadyLeader()
                 || signals.isTrue(Signal.DIVERGED)
                 || (signals.isTrue(Signal.DEGRADED) && plan.timing(Condition.MEMBER_DEGRADED) != null);
+    }
+
+    private boolean forwardsToUnreadyLeader() {
+        ObservedMember leader = plan.catalogue().has("forwards-to-leader") ? cluster.soleLeader(now) : null;
+        return leader != null && leader.signals().isTrue(Signal.UNREADY);
     }
 
     boolean isBehindChain() {

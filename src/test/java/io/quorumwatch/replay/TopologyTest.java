@@ -105,6 +105,16 @@ class TopologyTest {
     }
 
     @Test
+    void theSurvivorOfAStoppedMajorityIsUnreadyBeforeItNotices() {
+        StarCluster cluster = healthy(StarCluster.PROFILE, 3, 1);
+        cluster.noticeSeconds = 20;
+        cluster.members.subList(0, 2).forEach(member -> member.fault = StarCluster.Fault.KILLED);
+        cluster.run(5);
+
+        assertThat(cluster.members).noneMatch(cluster::serves);
+    }
+
+    @Test
     void survivorsOfALostMajorityAreNotPartitioned() {
         StarCluster cluster = healthy(StarCluster.PROFILE, 5, 1);
         cluster.members.subList(0, 3).forEach(member -> member.fault = StarCluster.Fault.KILLED);
