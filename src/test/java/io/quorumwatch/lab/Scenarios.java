@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The scenarios that every system has to pass. A system adds its own faults to them. */
 public final class Scenarios {
@@ -30,14 +31,21 @@ public final class Scenarios {
         return List.copyOf(scenarios);
     }
 
-    /** The accepted causes of the standard scenarios. */
+    /** More faults of processes and links, for a system with a majority quorum. */
+    public static List<Fault> further() {
+        return Stream.of("kill-follower", "freeze-follower", "isolate-leader", "isolate-all")
+                .map(CommonFaults::named)
+                .toList();
+    }
+
+    /** The accepted causes of the standard and further scenarios. */
     public static Set<String> acceptedCauses(String kind) {
         return switch (kind) {
             case "idle", LEADER_TRANSFER -> Set.of(Scorer.SILENT);
             case Scorer.ROLLING_RESTART -> Set.of(Scorer.NO_INCIDENT, "member-restarted", "member-stopped");
-            case "kill-leader", "kill-majority" -> Set.of("member-stopped");
-            case "freeze-leader" -> Set.of("member-frozen");
-            case "isolate-follower", "isolate-all" -> Set.of("network-partition");
+            case "kill-follower", "kill-leader", "kill-majority" -> Set.of("member-stopped");
+            case "freeze-follower", "freeze-leader" -> Set.of("member-frozen");
+            case "isolate-follower", "isolate-leader", "isolate-all" -> Set.of("network-partition");
             default -> throw new IllegalArgumentException("no accepted causes for " + kind);
         };
     }

@@ -43,7 +43,7 @@ public final class Consul implements SystemUnderTest {
     @Override
     public List<Fault> faults() {
         List<Fault> faults = new ArrayList<>(Scenarios.standard(CommonFaults.each(Consul::transferLeadership)));
-        faults.add(CommonFaults.named("isolate-all"));
+        faults.addAll(Scenarios.further());
         return faults;
     }
 

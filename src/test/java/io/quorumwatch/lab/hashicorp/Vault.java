@@ -14,11 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 
 /** Vault with integrated storage and a Shamir seal. */
 public final class Vault implements SystemUnderTest {
 
     private static final String AUDIT = "full-audit-volume";
+
+    private static final Pattern RECORDED = Pattern.compile(
+            "(# TYPE )?(process_(start|cpu|open|max_fds)|vault_(autopilot_|core_(active|unsealed)|raft_peers|audit_log_request_(count|failure)|raft_storage_stats_(term|fsm)))");
 
     private final Path program;
 
@@ -37,6 +41,7 @@ public final class Vault implements SystemUnderTest {
         faults.add(Fault.of("sealed-standby", Fault.Target.FOLLOWER, each(VaultNodes::restartSealed)));
         faults.add(Fault.of("sealed-standbys", Fault.Target.FOLLOWER_MAJORITY, each(VaultNodes::restartSealed)));
         faults.add(Fault.of(AUDIT, Fault.Target.LEADER, each(VaultNodes::fillAuditVolume)));
+        faults.addAll(Scenarios.further());
         return faults;
     }
 
@@ -67,6 +72,6 @@ public final class Vault implements SystemUnderTest {
 
     @Override
     public boolean isRecorded(String line) {
-        return true;
+        return RECORDED.matcher(line).lookingAt();
     }
 }

@@ -1,0 +1,76 @@
+# Consul servers. Tested with Consul 1.7.3.
+
+extends: raft
+topology: leader
+terminology: {member: server}
+
+# Consul exports Prometheus metrics only if configured to, so the profile reads only the API.
+pages: {format: none}
+requests:
+  self: {path: /v1/agent/self}
+  # Forwarded to the leader. Without one it blocks for 7 s.
+  autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s}
+
+parameters:
+  # Consul draws it from between 1 s and 2 s, times raft_multiplier, which is 5 by default.
+  election-timeout: {type: duration, default: 10s}
+  # The number of voters, if the token cannot read the member list and not all of them are configured.
+  committee-size: {type: number}
+
+signals:
+  leads: [{request: self, field: /Stats/raft/state, equals: Leader}]
+  hears-leader: [{request: self, field: /Stats/consul/leader_addr, how: present}]
+  # The log is empty until the server has bootstrapped or joined a cluster.
+  in-group: [{request: self, field: /Stats/raft/last_log_index, above: 0}]
+  term: [{request: self, field: /Stats/raft/term}]
+  # 0 after a restart, until the server hears a leader.
+  commit-index: [{request: self, field: /Stats/raft/commit_index, zero-is-absent: true}]
+  applied-index: [{request: self, field: /Stats/raft/applied_index, zero-is-absent: true}]
+  fsm-pending: [{request: self, field: /Stats/raft/fsm_pending}]
+  autopilot-healthy: [{request: autopilot, field: /Healthy, only-when-leading: true, by-one-member: true}]
+
+identity: [{request: self, field: /Config/NodeName}]
+
+peers:
+  request: autopilot
+  list: /Servers
+  id: /Name
+  voter: /Voter
+  # The column Healthy turns false after 200 ms without contact, which a busy host causes. Autopilot removes the row of a dead server.
+  healthy: {field: /SerfStatus, equals: alive, missing: 0}
+  address: /Address
+  only-when-leading: true
+  # Gossip can take this long to declare a server failed.
+  refreshed-every: 20s
+
+charts:
+  commits: {title: Entries committed per second, rate: commit-index}
+
+conditions:
+  leader-absent: {warning: 20s, page: 1m}
+  # No signal shows heartbeats, elections or waiting writes.
+  member-hung: off
+  election-fruitless: off
+  commit-frozen: off
+
+rules:
+  autopilot-unhealthy:
+    concern: raft
+    scope: leader
+    value: autopilot-healthy
+    below: 1
+    for: {warning: 1m, clear-after: 15s}
+    summary: autopilot reports an unhealthy server
+    description: A server responds late to the leader, or is too far behind it.
+    remedy: >-
+      Run `curl -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" $CONSUL_HTTP_ADDR/v1/operator/autopilot/health` to find the server,
+      then check its CPU load, its disk and its network.
+    blind-spot: Give the agent's token the policy `operator = "read"`.
+  apply-backlog:
+    concern: raft
+    value: fsm-pending
+    above: 64
+    for: 5m
+    summary: "{member} is slow to apply committed entries"
+    description: More than {threshold} batches of entries are waiting to be applied.
+    remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).

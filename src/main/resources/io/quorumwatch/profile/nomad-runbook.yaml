@@ -1,0 +1,33 @@
+# The commands expect NOMAD_ADDR to name a running server, with the usual TLS and token variables.
+
+symptoms:
+  connectivity: {conditions: [autopilot-unhealthy]}
+
+remedies:
+  credentials-rejected: >-
+    Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent` and `operator`, and test it with
+    `quorumwatch check --live FILE`.
+  network-partition:
+    - if: [detail.cut_off=true, detail.majority=true]
+      step:
+        - "{member} is cut off."
+        - &sides >-
+          Check the network between the {detail.sides}: TCP port 4647 for Raft, and TCP and UDP port 4648 for gossip. `nomad server members`
+          shows what each side sees.
+        - &majority Do not restart servers on the majority side.
+    - if: [detail.majority=true]
+      step: [*sides, *majority]
+    - step: [*sides, "Do not restart any server, because that does not reconnect them."]
+  member-stopped.removed: >-
+    {start}. Autopilot has removed it from the Raft configuration, and adds it again when it rejoins. If it was retired, take it out of the
+    agent's configuration.
+  member-never-joined: &join >-
+    Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. If `nomad server members` does not list it as alive,
+    run `nomad server join {host}`.
+  member-booting.first: *join
+  unmonitored-member-down: >-
+    Find {detail.id} with `nomad operator autopilot health`, start it if it is down, and make sure that the agent's configuration or
+    discovery lists it.
+  quorum-lost.first: >-
+    Run `nomad operator raft list-peers -stale` with a management token to list the voters, and bring the missing ones back with their data
+    and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good.

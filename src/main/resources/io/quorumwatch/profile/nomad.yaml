@@ -1,0 +1,73 @@
+# Nomad servers. Tested with Nomad 1.11.3.
+
+extends: raft
+topology: leader
+terminology: {member: server}
+
+# Nomad's Raft gauges are refreshed every 10 s and outlive leadership by a minute, so the profile reads only the API.
+pages: {format: none}
+requests:
+  self: {path: /v1/agent/self}
+  # Forwarded to the leader. Without one it blocks for 5 s.
+  autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s}
+
+parameters:
+  # Nomad draws it from between 1 s and 2 s, times raft_multiplier.
+  election-timeout: {type: duration, default: 2s}
+  # The number of voters, if the token cannot read the member list and not all of them are configured.
+  committee-size: {type: number}
+
+signals:
+  leads: [{request: self, field: /stats/raft/state, equals: Leader}]
+  hears-leader: [{request: self, field: /stats/nomad/leader_addr, how: present}]
+  # The log is empty until the server has bootstrapped or joined a cluster.
+  in-group: [{request: self, field: /stats/raft/last_log_index, above: 0}]
+  term: [{request: self, field: /stats/raft/term}]
+  # 0 after a restart, until the server hears a leader.
+  commit-index: [{request: self, field: /stats/raft/commit_index, zero-is-absent: true}]
+  applied-index: [{request: self, field: /stats/raft/applied_index, zero-is-absent: true}]
+  fsm-pending: [{request: self, field: /stats/raft/fsm_pending}]
+  autopilot-healthy: [{request: autopilot, field: /Healthy, only-when-leading: true, by-one-member: true}]
+
+identity: [{request: self, field: /member/Name}]
+
+peers:
+  request: autopilot
+  list: /Servers
+  id: /Name
+  voter: /Voter
+  # The column Healthy turns false after 200 ms without contact, which a busy host causes. Autopilot removes the row of a dead server.
+  healthy: {field: /SerfStatus, equals: alive, missing: 0}
+  address: /Address
+  only-when-leading: true
+  # Gossip can take this long to declare a server failed.
+  refreshed-every: 1m
+
+charts:
+  commits: {title: Entries committed per second, rate: commit-index}
+
+conditions:
+  # No signal shows heartbeats, elections or waiting writes.
+  member-hung: off
+  election-fruitless: off
+  commit-frozen: off
+
+rules:
+  autopilot-unhealthy:
+    concern: raft
+    scope: leader
+    value: autopilot-healthy
+    below: 1
+    for: {warning: 1m, clear-after: 15s}
+    summary: autopilot reports an unhealthy server
+    description: A server responds late to the leader, or is too far behind it.
+    remedy: Run `nomad operator autopilot health` to find the server, then check its CPU load, its disk and its network.
+    blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
+  apply-backlog:
+    concern: raft
+    value: fsm-pending
+    above: 64
+    for: 5m
+    summary: "{member} is slow to apply committed entries"
+    description: More than {threshold} batches of entries are waiting to be applied.
+    remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).

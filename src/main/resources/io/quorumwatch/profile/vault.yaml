@@ -1,0 +1,116 @@
+# Vault with integrated Raft storage. Tested with Vault 2.0.1.
+
+extends: raft
+topology: leader
+capabilities: [forwards-to-leader]
+terminology: {member: node, leader: Vault leader, follower: standby}
+
+pages: {path: "/v1/sys/metrics?format=prometheus"}
+requests:
+  # Each node answers these two itself, without a token and without an audit entry.
+  health: {path: /v1/sys/health, statuses: [200, 429, 472, 473, 474, 501, 503, 530]}
+  leader: {path: /v1/sys/leader, statuses: [200, 500, 503]}
+  raft: {path: /v1/sys/storage/raft/configuration, every: 10s, needs-credentials: true}
+
+parameters:
+  # Vault draws it from between 1 s and 2 s, times performance_multiplier, which is 5 by default.
+  election-timeout: {type: duration, default: 10s}
+  # The number of voters, if not all of them are configured.
+  committee-size: {type: number}
+
+signals:
+  leads: [{request: health, field: /standby, equals: false}]
+  # A standby that is cut off still reads the leader's address from its own storage.
+  hears-leader:
+    - {request: health, field: /ha_connection_healthy}
+    - {request: leader, field: /leader_address, how: present}
+  # A sealed node does not take part in Raft.
+  in-group: [{request: health, field: /sealed, equals: false}]
+  commit-index: [{request: leader, field: /raft_committed_index, zero-is-absent: true}]
+  applied-index: [{request: leader, field: /raft_applied_index, zero-is-absent: true}]
+  # A node exports cluster="" until it learns the cluster's name, and then leaves that series behind with a stale value.
+  term: [{metrics: [vault_raft_storage_stats_term], how: max, refreshed-every: 10s}]
+  fsm-pending:
+    - {metrics: [vault_raft_storage_stats_fsm_pending], not-labels: {cluster: ""}}
+    - {metrics: [vault_raft_storage_stats_fsm_pending]}
+  committee-size: [{metrics: [vault_raft_peers], only-when-leading: true, by-one-member: true}]
+  autopilot-healthy: [{metrics: [vault_autopilot_healthy], only-when-leading: true, by-one-member: true}]
+  # Vault fails a request that it cannot audit, and still passes its health check. The counters appear with the first request.
+  unready:
+    - {metrics: [vault_audit_log_request_failure, vault_audit_log_request_count], how: mostly-failing, only-when-leading: true, by-one-member: true}
+  start-time: [{metrics: [process_start_time_seconds]}]
+  process-activity: [{metrics: [process_cpu_seconds_total]}]
+  open-fds: [{metrics: [process_open_fds]}]
+  max-fds: [{metrics: [process_max_fds]}]
+
+identity: [{metric: vault_raft_storage_stats_term, label: peer_id}]
+peers:
+  - {request: raft, list: /data/config/servers, id: /node_id, voter: /voter, address: /address, only-when-leading: true}
+  - {label: node_id, healthy: vault_autopilot_node_healthy, only-when-leading: true, refreshed-every: 10s}
+restart: {start-time: process_start_time_seconds}
+
+charts:
+  commits: {title: Entries committed per second, rate: commit-index}
+
+restart-advice:
+  ignore: [file-descriptors-low]
+  warn: [{message: "{member} comes back sealed, unless it has auto-unseal."}]
+
+conditions:
+  leader-absent: {warning: 20s, page: 1m}
+  # No signal shows heartbeats, elections or waiting writes.
+  member-hung: off
+  election-fruitless: off
+  commit-frozen: off
+  # node-sealed is more specific.
+  member-booting: off
+
+rules:
+  node-sealed:
+    value: in-group
+    below: 1
+    for: {warning: 15s, page: 10m}
+    summary: "{member} is sealed"
+    description: A sealed node does not vote or serve requests.
+    remedy: >-
+      Run `vault status` and `vault operator unseal` with `VAULT_ADDR` set to {member}. With auto-unseal, check that {host} can reach the key
+      service.
+    explains: [quorum-lost, quorum-margin, partition, bond-missing, bond-flapping, leader-absent, member-not-serving, autopilot-unhealthy]
+  audit-failing:
+    scope: leader
+    value: unready
+    above: 0
+    availability: not_ready
+    for: {warning: 5s, page: 15s, clear-after: 5s}
+    summary: Vault rejects requests because it cannot write its audit log
+    description: Vault fails a request that no audit device has recorded.
+    remedy: >-
+      Free space on the audit volume of {member} (`df`), or repair the destination of its audit device. Send Vault SIGHUP if you replace the
+      file. Disabling the device would lose the salt of its hashes.
+    explains: [member-not-serving]
+  autopilot-unhealthy:
+    concern: raft
+    scope: leader
+    value: autopilot-healthy
+    below: 1
+    for: {warning: 30s, clear-after: 15s}
+    summary: autopilot reports an unhealthy node
+    description: The leader has lost contact with a node, or the node is too far behind.
+    remedy: Run `vault operator raft autopilot state` to find the node, then check its process and its cluster port.
+  apply-backlog:
+    concern: raft
+    value: fsm-pending
+    above: 64
+    when: in-group
+    for: 5m
+    summary: "{member} is slow to apply committed entries"
+    description: More than {threshold} batches of entries are waiting to be applied.
+    remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).
+  file-descriptors-low:
+    value: {ratio: [open-fds, max-fds]}
+    above: 0.8
+    for: {warning: 5m, page: 15m}
+    summary: "{member} is running out of file descriptors"
+    description: The share of the file descriptor limit that is in use is above {threshold}.
+    remedy: Find the client that leaks connections with `ss -tn` on {host}, or raise LimitNOFILE for Vault.
+    explains: [connections-failing]
