@@ -33,8 +33,18 @@ import org.jspecify.annotations.Nullable;
 final class BuiltInProfiles {
 
     /** The profiles that a cluster can use. */
-    static final Set<String> NAMES = Collections.unmodifiableSortedSet(
-            new TreeSet<>(Set.of("etcd", "interop", "mosaik", "netsy", "zipnet", "zksync", "patroni", "zookeeper")));
+    static final Set<String> NAMES = Collections.unmodifiableSortedSet(new TreeSet<>(Set.of(
+            "etcd",
+            "interop",
+            "mosaik",
+            "netsy",
+            "zipnet",
+            "zksync",
+            "patroni",
+            "zookeeper",
+            "consul",
+            "nomad",
+            "vault")));
 
     /** The names that a user's profile cannot take. It replaces any other built-in profile, whose name was free in earlier releases. */
     static final Set<String> RESERVED =

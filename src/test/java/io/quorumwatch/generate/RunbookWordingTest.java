@@ -25,7 +25,7 @@ class RunbookWordingTest {
 
     private static final Set<String> ACRONYMS = Set.of(
             "API", "CORRUPT", "CPU", "DHT", "DNS", "GET", "HTTP", "JSON", "LAN", "MB", "MR_TD", "NOSPACE", "NTP", "RPC",
-            "DCS", "HTTPS", "REST", "SIGTERM", "TLS", "URL", "WAL");
+            "DCS", "HTTPS", "REST", "SIGTERM", "TLS", "URL", "WAL", "ACL", "SIGHUP", "TCP", "UDP");
 
     @TempDir
     private Path directory;
@@ -75,7 +75,7 @@ class RunbookWordingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"etcd", "netsy", "zksync", "interop"})
+    @ValueSource(strings = {"etcd", "netsy", "zksync", "interop", "vault", "nomad", "consul"})
     void otherSystemsAreNotDescribedInZipnetsTerms(String profile) throws Exception {
         Scope scope = scope(profile);
         String text = prose(RunbookPage.markdown(scope) + alertTexts(scope)).toLowerCase(Locale.ROOT);

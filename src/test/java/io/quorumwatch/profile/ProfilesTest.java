@@ -33,7 +33,19 @@ class ProfilesTest {
     void theJarsProfilesAreRightAndOverrideOnlyWhatTheCatalogueHas() {
         ConfigVocabulary vocabulary = new ProfileVocabulary(profiles, Condition.keys(), Limit.ranges());
 
-        assertThat(vocabulary.profiles()).containsExactly("etcd", "interop", "mosaik", "netsy", "patroni", "zipnet", "zksync", "zookeeper");
+        assertThat(vocabulary.profiles())
+                .containsExactly(
+                        "consul",
+                        "etcd",
+                        "interop",
+                        "mosaik",
+                        "netsy",
+                        "nomad",
+                        "patroni",
+                        "vault",
+                        "zipnet",
+                        "zksync",
+                        "zookeeper");
         assertThat(vocabulary.profiles())
                 .allSatisfy(name -> assertThat(vocabulary.profile(name)).isNotNull());
         assertThat(vocabulary.profile("zipnet").defaultRole()).isEqualTo("committee");
@@ -88,7 +100,8 @@ class ProfilesTest {
     void anUnknownProfileIsNamedTogetherWithTheKnownOnes() {
         assertThatThrownBy(() -> profiles.profile("zip"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("no profile 'zip', expected one of [etcd, interop, mosaik, netsy, patroni, zipnet, zksync, zookeeper]");
+                .hasMessage(
+                        "no profile 'zip', expected one of [consul, etcd, interop, mosaik, netsy, nomad, patroni, vault, zipnet, zksync, zookeeper]");
     }
 
     @Test
