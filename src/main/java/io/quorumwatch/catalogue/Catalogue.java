@@ -2,6 +2,7 @@ package io.quorumwatch.catalogue;
 
 import io.quorumwatch.config.ThresholdOverride;
 import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -188,6 +190,17 @@ public final class Catalogue {
                 .map(ConditionSpec::key)
                 .filter(key -> needs(key).contains(signal))
                 .toList();
+    }
+
+    /** The signals that the profile does not define, each with the keys of all conditions that require it. */
+    public Map<String, List<String>> undefinedSignals() {
+        Map<String, List<String>> undefined = new TreeMap<>();
+        entries.forEach((key, entry) -> entry.needs().stream()
+                .filter(signal -> !hasSignal(signal))
+                .forEach(signal -> undefined
+                        .computeIfAbsent(signal, name -> new ArrayList<>())
+                        .add(key)));
+        return undefined;
     }
 
     /** The class names of the profile's Java rules. */

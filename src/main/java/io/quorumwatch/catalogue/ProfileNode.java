@@ -31,6 +31,7 @@ public final class ProfileNode {
 
     private static final Map<String, Boolean> FLAGS =
             Map.of("true", true, "on", true, "yes", true, "false", false, "off", false, "no", false);
+    private static final String KEY = "key";
     private static final int MAX_LISTED_CHOICES = 30;
 
     private final String file;
@@ -38,20 +39,41 @@ public final class ProfileNode {
     private final String path;
     private final @Nullable Node node;
 
-    private ProfileNode(String file, int line, String path, @Nullable Node node) {
+    /** The path of this value, or of the nearest enclosing one if this one is not in the file. */
+    private final String existingPath;
+
+    private final Map<String, String> patches;
+
+    private ProfileNode(
+            String file, int line, String path, @Nullable Node node, String existingPath, Map<String, String> patches) {
         this.file = file;
         this.line = line;
         this.path = path;
         this.node = node;
+        this.existingPath = existingPath;
+        this.patches = patches;
     }
 
     /** Parses a document; {@code file} is the name shown in errors. */
     public static ProfileNode parse(String file, String text) {
+        return parse(file, text, Map.of());
+    }
+
+    /**
+     * Parses a document with known errors taken out, to find further ones.
+     *
+     * @param patches by {@linkplain Invalid#path() path}, the YAML that replaces a mapping's value; empty to remove a value or list item
+     */
+    public static ProfileNode parse(String file, String text, Map<String, String> patches) {
         try {
-            return new ProfileNode(file, 1, "", ProfileFiles.compose(file, text));
+            return new ProfileNode(file, 1, "", ProfileFiles.compose(file, text), "", Map.copyOf(patches));
         } catch (InvalidConfigException e) {
-            throw new Invalid(e.problems().get(0));
+            throw new Invalid(e.problems().get(0), "", Set.of(), null, true);
         }
+    }
+
+    private ProfileNode at(int line, String path, @Nullable Node value) {
+        return new ProfileNode(file, line, path, value, value == null ? existingPath : path, patches);
     }
 
     /** Whether the key is missing or has no value. */
@@ -70,7 +92,7 @@ public final class ProfileNode {
     /** The value of a key, which may be {@linkplain #isAbsent absent}. */
     public ProfileNode get(String key) {
         ProfileNode value = entries().get(key);
-        return value != null ? value : new ProfileNode(file, line, pathOf(key), null);
+        return value != null ? value : at(line, pathOf(key), null);
     }
 
     public boolean has(String key) {
@@ -101,8 +123,16 @@ public final class ProfileNode {
         List<Node> merged = new ArrayList<>();
         for (NodeTuple tuple : mapping.getValue()) {
             int keyLine = lineOf(tuple.getKeyNode());
-            String key = new ProfileNode(file, keyLine, path, tuple.getKeyNode()).text();
-            ProfileNode value = new ProfileNode(file, keyLine, pathOf(key), tuple.getValueNode());
+            String key = at(keyLine, path, tuple.getKeyNode()).text();
+            String patch = patches.get(pathOf(key));
+            ProfileNode value =
+                    at(keyLine, pathOf(key), patch == null ? tuple.getValueNode() : parse(file, patch).node);
+            if (patch != null) {
+                if (!patch.isEmpty()) {
+                    entries.putIfAbsent(key, value);
+                }
+                continue;
+            }
             if (!own.add(key)) {
                 throw value.invalid("duplicate key", "each key once");
             } else if (tuple.getKeyNode().getTag().equals(Tag.MERGE)) {
@@ -123,7 +153,7 @@ public final class ProfileNode {
         List<NodeTuple> selected = mapping.getValue().stream()
                 .filter(tuple -> tuple.getKeyNode() instanceof ScalarNode key && keys.contains(key.getValue()))
                 .toList();
-        return new ProfileNode(file, line, path, new MappingNode(Tag.MAP, selected, mapping.getFlowStyle()));
+        return at(line, path, new MappingNode(Tag.MAP, selected, mapping.getFlowStyle()));
     }
 
     /** The items of a list. A single value counts as a list of one, and an absent value as an empty list. */
@@ -132,8 +162,12 @@ public final class ProfileNode {
             return isAbsent() ? List.of() : List.of(this);
         }
         List<ProfileNode> items = new ArrayList<>();
-        for (Node item : sequence.getValue()) {
-            items.add(new ProfileNode(file, lineOf(item), path + "[" + items.size() + "]", item));
+        for (int i = 0; i < sequence.getValue().size(); i++) {
+            Node item = sequence.getValue().get(i);
+            String itemPath = path + "[" + i + "]";
+            if (!patches.containsKey(itemPath)) {
+                items.add(at(lineOf(item), itemPath, item));
+            }
         }
         return items;
     }
@@ -210,7 +244,7 @@ public final class ProfileNode {
         List<String> allowed = List.of(keys);
         entries().forEach((key, value) -> {
             if (!allowed.contains(key)) {
-                throw value.unknown("key", key, allowed);
+                throw value.unknown(KEY, key, allowed);
             }
         });
     }
@@ -225,25 +259,38 @@ public final class ProfileNode {
 
     /** An error at this value's position. */
     public Invalid invalid(String found, String allowed) {
-        return new Invalid(new ConfigProblem(file, line, path, found, allowed, null));
+        return error(new ConfigProblem(file, line, path, found, allowed, null), null, false);
     }
 
     /** An error about an unknown name, with a spelling suggestion. */
     public Invalid unknown(String kind, String name, Collection<String> known) {
         String found = "unknown " + kind + " " + quoted(name);
-        return new Invalid(
-                new ConfigProblem(file, line, path, found, describe(known, kind), ProfileFiles.suggest(name, known)));
+        ConfigProblem problem =
+                new ConfigProblem(file, line, path, found, describe(known, kind), ProfileFiles.suggest(name, known));
+        return error(problem, kind.equals(KEY) ? null : name, true);
+    }
+
+    private Invalid error(ConfigProblem problem, @Nullable String unknownName, boolean selfContained) {
+        Set<String> keys = new HashSet<>();
+        if (node instanceof MappingNode mapping) {
+            for (NodeTuple tuple : mapping.getValue()) {
+                if (tuple.getKeyNode() instanceof ScalarNode key) {
+                    keys.add(key.getValue());
+                }
+            }
+        }
+        return new Invalid(problem, existingPath, keys, unknownName, selfContained);
     }
 
     private static String describe(Collection<String> choices, String kind) {
-        return choices.isEmpty() || choices.size() > MAX_LISTED_CHOICES
+        return choices.isEmpty() || (choices.size() > MAX_LISTED_CHOICES && !kind.equals(KEY))
                 ? "a " + kind + " that this profile defines or inherits"
                 : "one of " + String.join(", ", new TreeSet<>(choices));
     }
 
     private <T> T require(@Nullable T value, String allowed) {
         if (value == null) {
-            throw invalid(allowed);
+            throw error(invalid(allowed).problem(), null, !isAbsent());
         }
         return value;
     }
@@ -271,9 +318,39 @@ public final class ProfileNode {
 
         private final transient ConfigProblem problem;
 
-        private Invalid(ConfigProblem problem) {
+        private final String path;
+        private final transient Set<String> keys;
+        private final @Nullable String unknownName;
+        private final boolean selfContained;
+
+        private Invalid(
+                ConfigProblem problem,
+                String path,
+                Set<String> keys,
+                @Nullable String unknownName,
+                boolean selfContained) {
             super(problem.oneLine());
             this.problem = problem;
+            this.path = path;
+            this.keys = keys;
+            this.unknownName = unknownName;
+            this.selfContained = selfContained;
+        }
+
+        /** The path of the smallest value that contains the error; empty for the whole file. */
+        public String path() {
+            return path;
+        }
+
+        /** Whether the other error refers to a name that this value, or its key, may have been meant to define. */
+        public boolean defines(Invalid other) {
+            String name = other.unknownName;
+            return name != null && (path.endsWith("." + name) || keys.contains(name));
+        }
+
+        /** Whether the value is wrong whatever the values beside it are. */
+        public boolean isSelfContained() {
+            return selfContained;
         }
 
         public ConfigProblem problem() {

@@ -45,6 +45,12 @@ public final class ProfileFiles {
         return new InvalidConfigException(List.of(problem), 0);
     }
 
+    /** Reports the errors of several profiles, of which there is at least one. */
+    public static InvalidConfigException invalid(List<ConfigProblem> problems) {
+        int shown = Math.min(problems.size(), Problems.LIMIT);
+        return new InvalidConfigException(problems.subList(0, shown), problems.size() - shown);
+    }
+
     /** Describes a range for an error message. */
     public static String describe(NumberRange range) {
         return range.text();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +21,14 @@ import org.jspecify.annotations.Nullable;
 record LoadedProfile(List<UserProfile.File> files, Profile profile) implements UserProfile {
 
     /** Parses the files, which may extend one another in any order, and returns the profiles by name. */
-    static Map<String, LoadedProfile> parse(List<UserProfile.File> files) {
+    static Map<String, LoadedProfile> parse(
+            List<UserProfile.File> files, Function<UserProfile.File, ProfileNode> yaml) {
         Set<String> names = new HashSet<>(BuiltInProfiles.NAMES);
         names.addAll(BuiltInProfiles.BASES);
         Map<String, ProfileLayer> layers = new LinkedHashMap<>();
         Map<String, UserProfile.File> sources = new HashMap<>();
         for (UserProfile.File file : files) {
-            ProfileLayer layer = layer(file);
+            ProfileLayer layer = layer(file, yaml.apply(file));
             names.add(layer.name());
             if (BuiltInProfiles.RESERVED.contains(layer.name()) || layers.containsKey(layer.name())) {
                 throw layer.root()
@@ -50,8 +52,7 @@ record LoadedProfile(List<UserProfile.File> files, Profile profile) implements U
         return profiles;
     }
 
-    private static ProfileLayer layer(UserProfile.File file) {
-        ProfileNode root = ProfileNode.parse(file.path().toString(), file.text());
+    private static ProfileLayer layer(UserProfile.File file, ProfileNode root) {
         if (root.keys().isEmpty()) {
             throw root.invalid("empty profile", "at least extends or signals");
         }

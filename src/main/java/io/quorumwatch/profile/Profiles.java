@@ -7,7 +7,6 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.config.ProfileFiles;
 import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.BuiltInProfiles.Derivers;
 import io.quorumwatch.profile.definition.OwnInstance;
@@ -57,12 +56,13 @@ public final class Profiles {
     /** Returns these profiles together with the ones in the files. */
     public Profiles with(List<UserProfile.File> files) throws InvalidConfigException {
         Stream<UserProfile.File> loaded = userProfiles.values().stream().flatMap(profile -> profile.files().stream());
-        try {
-            return new Profiles(LoadedProfile.parse(
-                    Stream.concat(loaded, files.stream()).distinct().toList()));
-        } catch (ProfileNode.Invalid e) {
-            throw ProfileFiles.invalid(e.problem());
-        }
+        return new Profiles(ProfileErrors.parse(
+                Stream.concat(loaded, files.stream()).distinct().toList()));
+    }
+
+    /** The names of the profiles that were loaded from files. */
+    public Set<String> customNames() {
+        return Set.copyOf(userProfiles.keySet());
     }
 
     /** The names, sorted. */

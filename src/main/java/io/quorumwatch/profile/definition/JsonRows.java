@@ -30,6 +30,11 @@ public record JsonRows(
         implements PeerTable.Rows {
 
     @Override
+    public boolean hasIndex() {
+        return index != null;
+    }
+
+    @Override
     public @Nullable List<PeerTable.Row> read(
             Function<String, List<Sample>> metrics, Map<String, JsonResponse> responses) {
         JsonResponse response = responses.get(request);

@@ -20,6 +20,11 @@ record MetricRows(
         @Nullable String index) implements PeerTable.Rows {
 
     @Override
+    public boolean hasIndex() {
+        return index != null;
+    }
+
+    @Override
     public @Nullable List<PeerTable.Row> read(
             Function<String, List<Sample>> metrics, Map<String, JsonResponse> responses) {
         List<PeerTable.Row> rows = families().stream()

@@ -40,6 +40,8 @@ public record PeerTable(
         @Nullable
         List<Row> read(Function<String, List<Sample>> metrics, Map<String, JsonResponse> responses);
 
+        boolean hasIndex();
+
         /** The metric families that are read. */
         default List<String> families() {
             return List.of();
