@@ -3,6 +3,8 @@ package io.quorumwatch.config;
 import java.net.URI;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The host and port of a URL. Unlike {@link URI}, accepts host names with underscores, which containers often have. */
@@ -44,8 +46,13 @@ public final class UrlHost {
 
     /** Returns the URL of another path on the same host, with the same query. */
     public static URI withPath(URI url, String path) {
-        String query = url.getRawQuery() == null ? "" : '?' + url.getRawQuery();
-        return URI.create(url.getScheme() + "://" + url.getRawAuthority() + path + query);
+        String[] parts = path.split("\\?", 2);
+        String query = Stream.concat(Stream.of(parts).skip(1), Stream.ofNullable(url.getRawQuery()))
+                .flatMap(parameters -> Stream.of(parameters.split("&", -1)))
+                .distinct()
+                .collect(Collectors.joining("&"));
+        boolean hasQuery = parts.length > 1 || url.getRawQuery() != null;
+        return URI.create(url.getScheme() + "://" + url.getRawAuthority() + parts[0] + (hasQuery ? '?' + query : ""));
     }
 
     private static @Nullable String part(URI url, String group) {

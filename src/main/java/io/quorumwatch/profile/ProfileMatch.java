@@ -1,6 +1,9 @@
 package io.quorumwatch.profile;
 
+import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.profile.reading.ProfileFit;
 import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.scrape.Look;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProfileMatch(String profile, @Nullable String role) {
 
-    /** The profiles to scrape an unknown member with, in order. Together they detect every built-in profile. */
+    /** The profiles to scrape an unknown member with, in order. They detect every built-in profile that has Java code. */
     public static List<String> detectors() {
         return BuiltInProfiles.DETECTORS;
     }
@@ -21,6 +24,21 @@ public record ProfileMatch(String profile, @Nullable String role) {
     /** Identifies a response that was scraped with a built-in profile. */
     public static Optional<ProfileMatch> of(Page response) {
         return BuiltInProfiles.detect(response);
+    }
+
+    /** The built-in profiles that consist of YAML alone. Each is recognized by {@link #of(String, Look)}. */
+    public static List<String> declarative() {
+        return BuiltInProfiles.NAMES.stream()
+                .filter(name -> BuiltInProfiles.profile(name).deriver() == null)
+                .toList();
+    }
+
+    /** Identifies a scrape that was made with this built-in profile, which may also show another system. */
+    public static Optional<ProfileMatch> of(String profile, Look scrape) {
+        Profile used = BuiltInProfiles.profile(profile);
+        return of(scrape.page())
+                .or(() -> Optional.of(new ProfileMatch(profile, null))
+                        .filter(match -> used.deriver() == null && ProfileFit.isProven(used, scrape)));
     }
 
     /** Refines the match with the profiles that were detected for the other members. */

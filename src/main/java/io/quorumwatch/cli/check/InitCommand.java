@@ -96,7 +96,10 @@ public final class InitCommand implements Callable<Integer> {
             for (MemberConfig member : failed) {
                 if (!finder.isListed(member)) {
                     code = new Complaints(console)
-                            .say(member.displayUrl() + ": " + explain(detector.firstScrape(member)), ExitCode.FAILED);
+                            .say(
+                                    member.displayUrl() + ": "
+                                            + explain(detector.firstScrape(member), detector.refusedProfiles(member)),
+                                    ExitCode.FAILED);
                 }
             }
             // A configuration with only some of the members would have the wrong quorum.
@@ -195,15 +198,20 @@ public final class InitCommand implements Callable<Integer> {
         return new ConfigProblem(argument, 0, "", problem.found(), allowed, problem.nearest()).oneLine();
     }
 
-    private static String explain(Look scrape) {
+    private static String explain(Look scrape, Set<String> refusedProfiles) {
         ScrapeFailure failure = scrape.failure();
+        String credentials = "set --bearer-token-file, or --username and --password-file";
+        if (failure != ScrapeFailure.UNAUTHORIZED && !refusedProfiles.isEmpty()) {
+            return "access is denied to the API of " + String.join(" or ", refusedProfiles) + "; " + credentials
+                    + ", and grant the permissions that the profile's manual page lists";
+        }
         String unknown =
                 "no built-in profile matches; check the port and path, wait until the member has started, or write a custom profile";
         if (failure == null) {
             return unknown;
         }
         String advice = switch (failure) {
-            case UNAUTHORIZED -> "set --bearer-token-file, or --username and --password-file";
+            case UNAUTHORIZED -> credentials;
             case TLS, CLOSED -> "check the scheme (http or https), --ca-file, --cert-file and --key-file";
             default ->
                 ProfileDetector.reachedServer(failure) ? unknown : "check the URL and that the member is running";

@@ -1,6 +1,7 @@
 package io.quorumwatch.cli.check;
 
 import io.quorumwatch.bus.MemberStatus.Peer;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Names;
 import io.quorumwatch.config.UrlHost;
@@ -9,7 +10,6 @@ import java.net.URISyntaxException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -21,9 +21,10 @@ record ListedMember(Peer peer, List<URI> urls) {
 
     private static final int MAX_URLS = 4;
 
-    /** The list that covers the most observed members, so that a member of another cluster cannot redefine this one; empty if none has one. */
+    /** The list that covers the most observed members, so that a member of another cluster cannot redefine this one. Of equals, the leader's; empty if none has one. */
     static List<ListedMember> of(List<Observation> observed) {
         return observed.stream()
+                .sorted(Comparator.comparing(each -> !each.reading().signals().isTrue(Signal.LEADS)))
                 .map(ListedMember::listedBy)
                 .max(Comparator.comparingLong(list -> list.stream()
                         .filter(entry -> observed.stream().anyMatch(entry::is))
@@ -32,7 +33,7 @@ record ListedMember(Peer peer, List<URI> urls) {
     }
 
     private static List<ListedMember> listedBy(Observation source) {
-        return Objects.requireNonNullElse(source.reading().status().members(), List.<Peer>of()).stream()
+        return source.peers().stream()
                 .sorted(Comparator.comparing(Peer::name))
                 .map(peer -> new ListedMember(
                         peer,
@@ -44,8 +45,10 @@ record ListedMember(Peer peer, List<URI> urls) {
                 .toList();
     }
 
+    /** A member that does not show its id, as some do without a quorum, is recognized by its address. */
     boolean is(Observation observed) {
-        return peer.id().equals(observed.reading().identity());
+        String id = observed.reading().identity();
+        return id == null ? isAt(observed.member()) : peer.id().equals(id);
     }
 
     /** Whether the member's metrics URL has one of the advertised addresses. */

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  */
 final class MemberFinder {
 
+    private static final String LEARNER = "learner";
+
     private final OneShotScraper scraper;
     private final Consumer<List<URI>> approval;
     private final boolean hasCredentials;
@@ -59,7 +61,8 @@ final class MemberFinder {
         String profile = given.get(0).match().profile();
         ClusterConfig cluster =
                 cluster(profile, given.stream().map(Detection::url).toList(), access);
-        if (Profiles.load().readerFor(cluster).probes().memberList() == null) {
+        boolean hasTables = !Profiles.load().profile(profile).json().peers().isEmpty();
+        if (!hasTables && Profiles.load().readerFor(cluster).probes().memberList() == null) {
             return given.stream().map(each -> new Member(null, each)).toList();
         }
         List<Observation> observed = observe(cluster, new HashMap<>());
@@ -181,7 +184,9 @@ final class MemberFinder {
     }
 
     private static Member member(String profile, ListedMember entry, URI url) {
-        ProfileMatch match = new ProfileMatch(profile, entry.peer().learner() ? "learner" : null);
+        boolean learner = entry.peer().learner()
+                && Profiles.load().profile(profile).terms().roles().contains(LEARNER);
+        ProfileMatch match = new ProfileMatch(profile, learner ? LEARNER : null);
         return new Member(entry.peer().name(), new Detection(match, url));
     }
 

@@ -7,6 +7,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.Version;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.MemberListProbe;
@@ -20,7 +21,6 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -76,8 +76,16 @@ final class OneShotScraper implements AutoCloseable {
         ProbePlan plan = reader.probes();
         ProbePlan.MemberList list = cluster.options().probeEvery() == null ? null : plan.memberList();
         if (list == null) {
+            // A reader repeats the last member list that it saw, so each member gets its own.
+            Profile profile = Profiles.load().profile(cluster);
             return scrapes.stream()
-                    .map(scrape -> new Observation(scrape.member(), reader.read(scrape), Map.of()))
+                    .map(scrape -> Observation.of(
+                            profile,
+                            scrape,
+                            (profile.json().peers().isEmpty()
+                                            ? reader
+                                            : Profiles.load().readerFor(cluster))
+                                    .read(scrape)))
                     .toList();
         }
         List<Future<ProbeResult>> probes =

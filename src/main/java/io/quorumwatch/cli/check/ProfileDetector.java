@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +34,14 @@ final class ProfileDetector {
     private final OneShotScraper scraper;
     private final Map<MemberConfig, Detection> detected = new HashMap<>();
     private final Map<MemberConfig, Look> firstScrapes = new HashMap<>();
+    private final Map<MemberConfig, Set<String>> refusals = new HashMap<>();
     private final Set<Attempt> attempted = new HashSet<>();
 
     private ProfileDetector(OneShotScraper scraper) {
         this.scraper = scraper;
     }
 
-    /** Tries every format at each member's own path, then without its trailing slash, then at the format's default path. */
+    /** Tries every format at each member's own path, then without its trailing slash, then at the format's default path, and then the requests of each declarative profile. */
     static ProfileDetector run(OneShotScraper scraper, List<MemberConfig> members) {
         ProfileDetector detector = new ProfileDetector(scraper);
         for (String profile : ProfileMatch.detectors()) {
@@ -48,6 +50,13 @@ final class ProfileDetector {
         }
         for (String profile : ProfileMatch.detectors()) {
             detector.attempt(members, profile, path -> "");
+        }
+        // Parsing these profiles takes time, so it is left until it is needed.
+        if (members.stream().anyMatch(detector::isOpen)) {
+            for (String profile : ProfileMatch.declarative()) {
+                detector.attempt(members, profile, path -> path.replaceFirst("/$", ""));
+                detector.attempt(members, profile, path -> "");
+            }
         }
         return detector;
     }
@@ -77,6 +86,11 @@ final class ProfileDetector {
         return Objects.requireNonNull(firstScrapes.get(member));
     }
 
+    /** The declarative profiles whose requests the member refused for lack of credentials. */
+    Set<String> refusedProfiles(MemberConfig member) {
+        return refusals.getOrDefault(member, Set.of());
+    }
+
     private void attempt(List<MemberConfig> members, String profile, UnaryOperator<String> paths) {
         List<MemberConfig> open = members.stream().filter(this::isOpen).toList();
         if (open.isEmpty()) {
@@ -103,7 +117,12 @@ final class ProfileDetector {
             Attempt attempt =
                     Objects.requireNonNull(attempts.get(result.member().name()));
             firstScrapes.putIfAbsent(attempt.member(), result);
-            ProfileMatch.of(result.page())
+            if (result.failure() == ScrapeFailure.UNAUTHORIZED
+                    && ProfileMatch.declarative().contains(profile)) {
+                refusals.computeIfAbsent(attempt.member(), member -> new TreeSet<>())
+                        .add(profile);
+            }
+            ProfileMatch.of(profile, result)
                     .ifPresent(match -> detected.put(attempt.member(), new Detection(match, attempt.url())));
         });
     }

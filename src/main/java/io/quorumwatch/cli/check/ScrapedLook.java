@@ -1,8 +1,10 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.cli.agent.DiscoveredMembers;
+import io.quorumwatch.cli.check.LiveLook.TargetLook;
 import io.quorumwatch.cli.check.OneShotScraper.Scrape;
 import io.quorumwatch.cli.check.ProfileDetector.Detection;
 import io.quorumwatch.cli.inspect.MissingSignal;
@@ -18,6 +20,8 @@ import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.health.blindspot.PeerSignals;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.profile.reading.ProfileFit;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.time.SystemClock;
 import java.net.URI;
@@ -27,6 +31,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -121,23 +127,52 @@ public final class ScrapedLook implements LiveLook {
         if (look.failure() != null) {
             return new TargetLook(look.watched(), member, took, look.failure().word(), look.error(), List.of());
         }
-        Explanation explanation =
-                explainerFor(cluster).explain(cluster.profile(), look.member().role(), look.page());
-        boolean expected = hasSystemMetrics(explanation.missing().stream().map(MissingSignal::families));
-        boolean found = hasSystemMetrics(explanation.found().stream().map(FoundSignal::families));
-        boolean mismatch =
-                (expected && !found) || !profiles.readerFor(cluster).read(look).seen();
-        String error =
-                look.page().bytes() == 0 ? "the response is empty" : "no " + cluster.profile() + " metrics found";
+        Profile profile = profiles.profile(cluster);
+        Explanation explanation = explainerFor(cluster)
+                .explain(cluster.profile(), look.member().role(), profile.json().addTo(look.page(), look.responses()));
+        MemberReading reading = profiles.readerFor(cluster).read(look);
+        String error = look.responses().isEmpty()
+                ? metricsMismatch(profile, look, explanation, reading)
+                : responsesMismatch(profile, look, reading);
         return new TargetLook(
                 look.watched(),
                 member,
                 took,
-                mismatch ? "no_signals" : null,
-                mismatch ? error : null,
+                error == null ? null : "no_signals",
+                error,
                 explanation.missing(),
                 null,
-                look.page().droppedLines());
+                look.responses().isEmpty() || look.page().droppedLines() != null
+                        ? look.page().droppedLines()
+                        : failedRequests(look));
+    }
+
+    private static @Nullable String metricsMismatch(
+            Profile profile, Look look, Explanation explanation, MemberReading reading) {
+        boolean expected = hasSystemMetrics(explanation.missing().stream().map(MissingSignal::families));
+        boolean found = hasSystemMetrics(explanation.found().stream().map(FoundSignal::families));
+        if ((found || !expected) && reading.seen()) {
+            return null;
+        }
+        return look.page().bytes() == 0 ? "the response is empty" : "no " + profile.name() + " metrics found";
+    }
+
+    private static @Nullable String responsesMismatch(Profile profile, Look look, MemberReading reading) {
+        if (!reading.seen()) {
+            return Objects.requireNonNullElse(reading.error(), "the responses cannot be read");
+        }
+        return ProfileFit.isDisproven(profile, look) ? "the responses are not those of " + profile.name() : null;
+    }
+
+    /** Background requests fail without failing the scrape. */
+    private static @Nullable String failedRequests(Look look) {
+        String failed = new TreeMap<>(look.responses())
+                .entrySet().stream()
+                        .filter(response -> response.getValue().failure() != null)
+                        .map(response -> "request " + response.getKey() + " failed: "
+                                + response.getValue().problem())
+                        .collect(Collectors.joining(", "));
+        return failed.isEmpty() ? null : failed;
     }
 
     /** Every Prometheus client exports process_*, so those metrics say nothing about the system. */

@@ -9,17 +9,25 @@ import io.quorumwatch.cli.inspect.ProfileExplainer.Explanation;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ProfileFiles;
+import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.ExpositionParser;
 import io.quorumwatch.source.exposition.LineFinding;
+import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.scrape.Inquiry;
+import io.quorumwatch.source.scrape.JsonRequest;
+import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.PageFormat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -33,10 +41,10 @@ import picocli.CommandLine.Parameters;
 /** {@code inspect}: what a page says, read as the agent reads it. */
 @Command(
         description =
-                "Show which signals a profile finds in a member's metrics, which are missing, and any malformed lines.",
+                "Show which signals a profile finds in a member's metrics and JSON responses, which are missing, and any malformed lines.",
         exitCodeList = {
             ExitCode.OK_HELP,
-            "1:Metrics could not be read or are not in the profile's format",
+            "1:Metrics or a response that every scrape needs could not be read, or are not in the profile's format",
             ExitCode.USAGE_HELP
         })
 public final class InspectCommand implements Callable<Integer> {
@@ -62,6 +70,12 @@ public final class InspectCommand implements Callable<Integer> {
             names = "--samples",
             description = "Print every sample as one JSON line instead: name, labels, value, timestamp")
     private boolean samples;
+
+    @Option(
+            names = "--response",
+            paramLabel = "REQUEST=FILE",
+            description = "Read the response to one of the profile's requests from a file; may be repeated")
+    private Map<String, String> responseFiles = new LinkedHashMap<>();
 
     @Mixin
     private OutputFormat format = new OutputFormat();
@@ -92,11 +106,16 @@ public final class InspectCommand implements Callable<Integer> {
                                 ExpositionLimits.DEFAULT)
                         .get();
         Inquiry inquiry = meaning == null ? null : meaning.explainer.inquiry(meaning.profile);
-        PageResult result = PageSource.read(place, pages, parser, inquiry);
+        PageResult result = pages == PageFormat.NONE
+                ? new PageResult(null, Page.EMPTY)
+                : PageSource.read(place, pages, parser, inquiry);
         if (result.failure() != null) {
             throw CommandFailure.failed(unusable(pages, result.failure(), findings));
         }
-        if (result.page().samples().isEmpty()) {
+        Profile json = meaning == null ? null : meaning.explainer.withRequestsOrPeers(meaning.profile);
+        Map<String, JsonResponse> responses = responses(json);
+        Page page = json == null ? result.page() : json.json().addTo(result.page(), responses);
+        if (page.samples().isEmpty()) {
             console.err().println("quorumwatch: warning: no samples found");
         }
         if (samples || meaning == null) {
@@ -104,19 +123,54 @@ public final class InspectCommand implements Callable<Integer> {
                 console.err().println("quorumwatch: warning: " + result.page().droppedLines());
                 findings.forEach(new PageText(console.err())::malformed);
             }
-            new SampleLines(console.out()).write(result.page().samples());
+            new SampleLines(console.out()).write(page.samples());
             return ExitCode.OK;
         }
-        Explanation explanation = meaning.explainer.explain(meaning.profile, meaning.role, result.page());
+        Explanation explanation = meaning.explainer.explain(meaning.profile, meaning.role, page);
         PageReport report = format.isJson() ? new PageJson(console.out()) : new PageText(console.out());
-        report.page(PageSource.shown(place), result.page());
+        if (pages != PageFormat.NONE) {
+            report.page(PageSource.shown(place), result.page());
+        }
         findings.forEach(report::malformed);
+        if (json != null) {
+            report.responses(ResponseReport.of(json, result.page(), responses, text -> PageSource.scrub(text, place)));
+        }
         explanation.found().forEach(report::found);
         explanation.missing().forEach(report::missing);
         if (explanation.complaint() != null) {
             report.complaint(PageSource.scrub(explanation.complaint(), place));
         }
-        return ExitCode.OK;
+        return json != null && failsScrape(json, responses) ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    /** Without a metrics endpoint, a file in place of the URL holds the response to the first request. */
+    private Map<String, JsonResponse> responses(@Nullable Profile json) {
+        Map<String, JsonRequest> requests = new LinkedHashMap<>();
+        if (json != null) {
+            json.json().plan().requests().forEach(request -> requests.put(request.name(), request));
+        }
+        if (requests.isEmpty() && !responseFiles.isEmpty()) {
+            throw CommandFailure.usage("--response needs a profile with requests");
+        }
+        Map<String, String> files = new LinkedHashMap<>(responseFiles);
+        boolean live = PageSource.isAddress(place);
+        if (json != null && json.format() == PageFormat.NONE && !live) {
+            files.putIfAbsent(requests.keySet().iterator().next(), place);
+        }
+        Map<String, JsonResponse> responses = new HashMap<>();
+        files.forEach((name, file) -> {
+            mustBeOneOf("request", name, requests.keySet());
+            responses.put(name, ResponseSource.read(Objects.requireNonNull(requests.get(name)), file));
+        });
+        return json != null && live ? ResponseSource.fetch(json, place, responses) : responses;
+    }
+
+    private static boolean failsScrape(Profile json, Map<String, JsonResponse> responses) {
+        return json.json().unreadable(responses) != null
+                || json.json().plan().requests().stream()
+                        .filter(request -> request.every() == null)
+                        .map(request -> responses.get(request.name()))
+                        .anyMatch(response -> response != null && response.failure() != null);
     }
 
     private record Meaning(ProfileExplainer explainer, String profile, String role) {}
@@ -127,9 +181,7 @@ public final class InspectCommand implements Callable<Integer> {
             return meaning(builtIn, nameOrFile);
         }
         ProfileExplainer extended = builtIn.with(List.of(ProfileFiles.read(Path.of(nameOrFile))));
-        Set<String> added = new TreeSet<>(extended.profiles());
-        added.removeAll(builtIn.profiles());
-        return meaning(extended, added.stream().findFirst().orElse(nameOrFile));
+        return meaning(extended, extended.customProfiles().stream().findFirst().orElse(nameOrFile));
     }
 
     private Meaning meaning(ProfileExplainer known, String wanted) {
@@ -149,6 +201,11 @@ public final class InspectCommand implements Callable<Integer> {
     }
 
     private String unusable(PageFormat pages, ScrapeFailure failure, List<LineFinding> findings) {
+        if (failure == ScrapeFailure.BAD_BODY
+                && !findings.isEmpty()
+                && findings.get(0).excerpt().stripLeading().matches("(?s)[{\\[].*")) {
+            return PageSource.shown(place) + ": " + PageFormat.JSON_INSTEAD_OF_METRICS;
+        }
         String expected = pages == PageFormat.EXPOSITION ? "in Prometheus format" : "a " + pages.pageName();
         String what = failure == ScrapeFailure.BAD_BODY ? " is not " + expected : " cannot be used";
         String first = findings.isEmpty()

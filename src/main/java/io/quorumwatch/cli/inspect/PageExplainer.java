@@ -2,6 +2,7 @@ package io.quorumwatch.cli.inspect;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Explanation;
+import io.quorumwatch.cli.inspect.ProfileExplainer.FoundSignal;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.Profiles;
@@ -39,6 +40,17 @@ public final class PageExplainer implements ProfileExplainer {
     @Override
     public Set<String> profiles() {
         return profiles.names();
+    }
+
+    @Override
+    public Set<String> customProfiles() {
+        return profiles.customNames();
+    }
+
+    @Override
+    public @Nullable Profile withRequestsOrPeers(String profile) {
+        Profile known = profiles.profile(profile);
+        return known.json().plan().requests().isEmpty() && known.json().peers().isEmpty() ? null : known;
     }
 
     @Override

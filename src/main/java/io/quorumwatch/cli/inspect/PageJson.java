@@ -3,14 +3,16 @@ package io.quorumwatch.cli.inspect;
 import io.quorumwatch.cli.console.DecimalText;
 import io.quorumwatch.cli.console.JsonLines;
 import io.quorumwatch.cli.inspect.ProfileExplainer.FoundSignal;
+import io.quorumwatch.profile.definition.PeerTable;
 import io.quorumwatch.source.exposition.LineFinding;
 import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.scrape.JsonResponse;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What {@code inspect} found, for programs: lines of {@code kind} page, malformed, found, missing and complaint. */
+/** What {@code inspect} found, for programs: lines of {@code kind} page, malformed, request, identity, peer, found, missing and complaint. */
 final class PageJson implements PageReport {
 
     private final JsonLines lines;
@@ -39,6 +41,34 @@ final class PageJson implements PageReport {
         line.put("reason", finding.reason().word());
         line.put("excerpt", finding.excerpt());
         lines.write(line);
+    }
+
+    @Override
+    public void responses(ResponseReport report) {
+        for (ResponseReport.Request each : report.requests()) {
+            JsonResponse response = each.response();
+            Map<String, Object> line = line("request");
+            line.put("request", each.request().name());
+            line.put("method", each.method());
+            line.put("path", each.path());
+            line.put("status", response == null || response.status() == 0 ? null : response.status());
+            line.put("problem", each.problem());
+            lines.write(line);
+        }
+        if (report.id() != null) {
+            Map<String, Object> line = line("identity");
+            line.put("id", report.id());
+            lines.write(line);
+        }
+        for (int table = 0; table < report.tables().size(); table++) {
+            for (PeerTable.Row row : report.tables().get(table)) {
+                Map<String, Object> line = line("peer");
+                line.put("table", table);
+                line.put("id", row.id());
+                line.putAll(report.cells(table, row));
+                lines.write(line);
+            }
+        }
     }
 
     @Override

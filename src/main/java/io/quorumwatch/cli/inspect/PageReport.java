@@ -11,6 +11,8 @@ interface PageReport {
 
     void malformed(LineFinding finding);
 
+    void responses(ResponseReport responses);
+
     void found(FoundSignal found);
 
     void missing(MissingSignal missing);

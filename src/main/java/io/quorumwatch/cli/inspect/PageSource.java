@@ -37,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -56,14 +57,18 @@ final class PageSource {
     private final PageParser parser;
     private final long begun = System.nanoTime();
 
-    /** As the agent's own looks: an offer of HTTP/2 would make some members answer otherwise than the agent sees. */
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(DEADLINE)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .build();
+    private final HttpClient client = newClient();
 
     private long bytes;
+
+    /** An offer of HTTP/2 would make some members respond differently than they do to the agent. */
+    static HttpClient newClient() {
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(DEADLINE)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .build();
+    }
 
     private PageSource(String place, PageFormat format, PageParser parser) {
         this.place = place;
@@ -119,7 +124,7 @@ final class PageSource {
         return isAddress(place) ? Urls.scrub(text, URI.create(place)) : text;
     }
 
-    private static boolean isAddress(String place) {
+    static boolean isAddress(String place) {
         String scheme = place.toLowerCase(Locale.ROOT);
         return scheme.startsWith("http://") || scheme.startsWith("https://");
     }
@@ -142,7 +147,7 @@ final class PageSource {
     }
 
     private PageResult fetch(@Nullable String question) {
-        HttpRequest request = request(question);
+        HttpRequest request = request(place, url -> url, question == null ? ACCEPT : null, question);
         try {
             HttpResponse<Void> response =
                     client.sendAsync(request, body()).get(timeLeft().toMillis(), TimeUnit.MILLISECONDS);
@@ -165,13 +170,22 @@ final class PageSource {
         }
     }
 
-    private HttpRequest request(@Nullable String question) {
+    /**
+     * A request with the credentials of the member's URL.
+     *
+     * @param target gives the request's URL from the member's
+     * @param body null for {@code GET}
+     */
+    static HttpRequest request(
+            String place, UnaryOperator<URI> target, @Nullable String accept, @Nullable String body) {
+        String shown = shown(place);
         try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(UserInfo.without(place)));
-            if (question == null) {
-                request.header("Accept", ACCEPT);
-            } else {
-                request.header("Content-Type", "application/json").POST(BodyPublishers.ofString(question));
+            HttpRequest.Builder request = HttpRequest.newBuilder(target.apply(URI.create(UserInfo.without(place))));
+            if (accept != null) {
+                request.header("Accept", accept);
+            }
+            if (body != null) {
+                request.header("Content-Type", "application/json").POST(BodyPublishers.ofString(body));
             }
             String authorization = UserInfo.authorization(URI.create(place));
             return authorization == null

@@ -3,6 +3,7 @@ package io.quorumwatch.cli.inspect;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.PageFormat;
@@ -19,6 +20,16 @@ public interface ProfileExplainer {
     /** Returns an explainer that also knows these custom profiles. */
     default ProfileExplainer with(List<UserProfile.File> files) throws InvalidConfigException {
         return this;
+    }
+
+    /** The names of the profiles that {@link #with} has added, which may replace built-in ones. */
+    default Set<String> customProfiles() {
+        return Set.of();
+    }
+
+    /** The definition of a profile that has JSON requests or peers tables; null for any other. */
+    default @Nullable Profile withRequestsOrPeers(String profile) {
+        return null;
     }
 
     /** The roles of a profile's members, the default one first. Only called with a name of {@link #profiles()}. */

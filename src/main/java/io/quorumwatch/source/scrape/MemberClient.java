@@ -262,11 +262,12 @@ final class MemberClient {
     private void complete(LookProgress asking, PageIntake intake) {
         PageResult result = intake.finish();
         ScrapeFailure failure = result.failure();
+        LookError error = failure == null ? null : intake.error(failure);
         if (inquiry != null) {
             asking.release(intakes, failure == null);
         }
-        if (failure != null) {
-            end(asking, LookError.of(failure), result.page());
+        if (error != null) {
+            end(asking, error, result.page());
             return;
         }
         if (asking.announcedClose()) {

@@ -62,6 +62,10 @@ public enum PageFormat implements Word {
         }
     };
 
+    /** Explains a JSON body where {@link #EXPOSITION} is expected. */
+    public static final String JSON_INSTEAD_OF_METRICS =
+            "the response is JSON, not metrics; a profile reads JSON through its requests section";
+
     private final String name;
 
     PageFormat(String name) {

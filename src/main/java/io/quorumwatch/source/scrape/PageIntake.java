@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.Gunzip;
+import io.quorumwatch.source.exposition.ExpositionParser;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
@@ -39,6 +40,7 @@ final class PageIntake implements AutoCloseable {
     private boolean compressed;
     private long arrived;
     private long unpacked;
+    private byte firstVisible;
     private @Nullable ScrapeFailure refused;
 
     PageIntake(PageParser parser, ScrapeSettings settings) {
@@ -54,6 +56,7 @@ final class PageIntake implements AutoCloseable {
         copy.begin();
         arrived = 0;
         unpacked = 0;
+        firstVisible = 0;
         refused = null;
         compressed = false;
         String encoding = contentEncoding == null ? "" : contentEncoding.strip().toLowerCase(Locale.ROOT);
@@ -109,6 +112,9 @@ final class PageIntake implements AutoCloseable {
     }
 
     private @Nullable ScrapeFailure parse(byte[] bytes, int from, int to) {
+        for (int at = from; firstVisible == 0 && at < to; at++) {
+            firstVisible = bytes[at] > ' ' ? bytes[at] : 0;
+        }
         copy.add(bytes, from, to);
         return parser.accept(bytes, from, to);
     }
@@ -127,6 +133,14 @@ final class PageIntake implements AutoCloseable {
             logger.error("page_reading_faulty", fault);
             return new PageResult(ScrapeFailure.INTERNAL, Page.EMPTY);
         }
+    }
+
+    /** Explains why the body cannot be used. */
+    LookError error(ScrapeFailure failure) {
+        boolean json = firstVisible == '{' || firstVisible == '[';
+        return failure == ScrapeFailure.BAD_BODY && json && parser instanceof ExpositionParser
+                ? new LookError(failure, PageFormat.JSON_INSTEAD_OF_METRICS)
+                : LookError.of(failure);
     }
 
     /** Hands out the page as it was written, unpacked; null where it is not kept. */

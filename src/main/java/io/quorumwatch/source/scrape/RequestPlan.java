@@ -1,5 +1,7 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.config.MemberConfig;
+import java.net.URI;
 import java.util.List;
 
 /**
@@ -40,6 +42,12 @@ public record RequestPlan(List<JsonRequest> requests, String defaultPath) {
                 samePort ? member.authority() : member.authority().replaceFirst(":\\d+$", "") + ":" + request.port(),
                 member.verifiedName(),
                 member.access());
+    }
+
+    /** The URL of a request to the member that has this URL. */
+    public URI url(URI member, JsonRequest request, boolean hasMetrics) {
+        Target target = target(Target.of(member, MemberConfig.Access.PLAIN), request, hasMetrics);
+        return URI.create(member.getScheme() + "://" + target.authority() + target.path());
     }
 
     private static List<String> parameters(String[] pathAndQuery) {
