@@ -1,6 +1,11 @@
 # Generated: the conditions of each built-in profile, by which the chart selects its rules.
 agent: [watcher-paused, journal-unwritable, notifier-failing, config-reload-failed,
   member-limit-exceeded]
+consul: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
+  quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
+  catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,
+  member-booting, crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy,
+  apply-backlog]
 etcd: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   history-lost, member-lagging, catch-up-stuck, commit-frozen, proposals-failing,
@@ -31,11 +36,21 @@ netsy: [leader-absent, leader-multiple, leader-churn, election-fruitless, electo
   primary-elections-failing, registration-slow, registration-retrying, node-deregistered,
   local-db-rebuilt, compaction-failing, compaction-slow, compaction-blocked, snapshot-failing,
   snapshot-stale, proxy-requests-failing, client-requests-slow]
+nomad: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
+  quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
+  catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,
+  member-booting, crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy,
+  apply-backlog]
 patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, member-lagging, catch-up-stuck,
   member-not-serving, member-down, connections-failing, certificate-expiring, crash-loop,
   watcher-blind, cluster-not-ready, postgres-stopped, dcs-unreachable, replica-not-streaming,
   replay-behind, failover-paused]
+vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
+  quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
+  catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,
+  crash-loop, watcher-blind, cluster-not-ready, node-sealed, audit-failing, autopilot-unhealthy,
+  apply-backlog, file-descriptors-low]
 zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, member-not-serving, round-stall,

@@ -51,6 +51,13 @@ groups:
           max without (instance, pod) (quorumwatch_condition_subject unless ignoring (condition, subject) quorumwatch:agent_cut_off:current)
           or ignoring (subject)
             (quorumwatch:condition_subject:alerting and ignoring (subject, severity) quorumwatch:condition_firing:alerting)
+      - alert: QuorumwatchApplyBacklog
+        expr: quorumwatch:condition_firing:alerting{condition="apply-backlog"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the server is slow to apply committed entries{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: More than 64 batches of entries are waiting to be applied. This text quotes default thresholds; the cluster's may differ. Check the CPU load and disk latency on the server's host (`top`, `iostat -x 1 5`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchApplyStalled
         expr: quorumwatch:condition_firing:alerting{condition="apply-stalled"}
         labels:
@@ -72,6 +79,20 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: peers keep rejecting a member as unauthorized{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Peers have rejected a member at least 2 times since it last had all its bonds. This text quotes default thresholds; the cluster's may differ. Search the log of the member on its host for "unauthorized|expired|quote|MR_TD". An expired quote is the most common reason, and a restart fetches a new one. Otherwise compare its clock and then its MR_TD with those of the committee. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchAuditFailing
+        expr: quorumwatch:condition_firing:alerting{condition="audit-failing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Vault rejects requests because it cannot write its audit log{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Vault fails a request that no audit device has recorded. This text quotes default thresholds; the cluster's may differ. Free space on the audit volume of the node (`df`), or repair the destination of its audit device. Send Vault SIGHUP if you replace the file. Disabling the device would lose the salt of its hashes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchAutopilotUnhealthy
+        expr: quorumwatch:condition_firing:alerting{condition="autopilot-unhealthy"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: autopilot reports an unhealthy server{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'A server responds late to the leader, or is too far behind it. This text quotes default thresholds; the cluster''s may differ. Run `curl -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" $CONSUL_HTTP_ADDR/v1/operator/autopilot/health` to find the server, then check its CPU load, its disk and its network. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchBackendCommitSlow
         expr: quorumwatch:condition_firing:alerting{condition="backend-commit-slow"}
         labels:
@@ -555,6 +576,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node rolled back blocks{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Its height dropped within the last 30 minutes. Clients may have read blocks that no longer exist. This text quotes default thresholds; the cluster's may differ. Ask the chain's operator whether blocks were reverted. Check that the node syncs again, and re-index anything that read the reverted blocks. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchNodeSealed
+        expr: quorumwatch:condition_firing:alerting{condition="node-sealed"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node is sealed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: A sealed node does not vote or serve requests. This text quotes default thresholds; the cluster's may differ. Run `vault status` and `vault operator unseal` with `VAULT_ADDR` set to the node. With auto-unseal, check that the node's host can reach the key service. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodesDisagree
         expr: quorumwatch:condition_firing:alerting{condition="nodes-disagree"}
         labels:

@@ -1,27 +1,42 @@
 package io.quorumwatch.generate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Availability;
+import io.quorumwatch.catalogue.SignalNeeds;
 import io.quorumwatch.cli.CliHarness;
+import io.quorumwatch.config.ConfigProblem;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.testing.CustomProfiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Keeps the manual's reference tables current. Run with {@code UPDATE_DOCS=1} in the environment to rewrite them. */
 class ReferenceTablesTest {
+
+    private static final String UNDESCRIBED = "DESCRIBE THIS";
 
     private final Scope scope = Scope.builtIn();
 
@@ -101,6 +116,108 @@ class ReferenceTablesTest {
                 .results()
                 .forEach(command -> table.append(row("`" + command.group(1) + "`", command.group(2))));
         assertCurrent("operating.md", "commands", table);
+    }
+
+    /** Meanings are written in the page. Regenerating adds a row for each new signal, and the test fails until it has a meaning. */
+    @Test
+    void signalsAreCurrent() throws IOException {
+        Map<String, String> meanings = new HashMap<>();
+        rows("profiles.md", "signals").stream().skip(2).forEach(row -> meanings.put(row.get(0), row.get(1)));
+        StringBuilder table = table("Signal", "Meaning", "Required by");
+        for (Signal signal : Signal.values()) {
+            String name = "`" + signal.word() + "`";
+            table.append(row(
+                    name,
+                    meanings.getOrDefault(name, UNDESCRIBED),
+                    SignalNeeds.blindedWithout(signal).stream()
+                            .map(condition -> "`" + condition.key() + "`")
+                            .collect(Collectors.joining(", "))));
+        }
+        assertCurrent("profiles.md", "signals", table);
+        assertThat(table).doesNotContain(UNDESCRIBED);
+    }
+
+    /** The keys come from the parser, which lists them when it meets the unknown key {@code x} in each of the profiles. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            profiles.md | profile keys   | x: 1
+            profiles.md | rule keys      | rules: {a: {x: 1}}
+            profiles.md | source keys    | signals: {a: {x: 1}}
+            profiles.md | log keys       | logs: {a: {x: 1}}
+            profiles.md | role keys      | roles: {x: 1}
+            profiles.md | pages keys     | pages: {x: 1}
+            profiles.md | parameter keys | parameters: {a: {x: 1}}
+            profiles.md | link keys      | links: {x: 1}
+            profiles.md | restart keys   | restart: {x: 1}
+            profiles.md | condition keys | conditions: {partition: {x: 1}}
+            json-profiles.md | request keys     | requests: {a: {x: 1}}
+            json-profiles.md | JSON source keys | signals: {a: {request: r, x: 1}}
+            json-profiles.md | peers keys       | peers: {x: 1};peers: {label: a, x: 1}
+            """)
+    void profileKeysAreCurrent(String page, String name, String profiles) throws IOException {
+        Set<String> undescribed = new TreeSet<>();
+        for (String profile : profiles.split(";", -1)) {
+            InvalidConfigException refusal =
+                    assertThrows(InvalidConfigException.class, () -> CustomProfiles.with(profile));
+            ConfigProblem unknown = refusal.problems().get(0);
+            assertThat(unknown.found()).isEqualTo("unknown key \"x\"");
+            undescribed.addAll(List.of(unknown.allowed().replace("one of ", "").split(", ", -1)));
+        }
+        List<List<String>> rows = rows(page, name);
+        StringBuilder table = table(rows.get(0).toArray(String[]::new));
+        for (List<String> row : rows.subList(2, rows.size())) {
+            List<String> keys = new ArrayList<>();
+            for (String key : row.get(0).split(", ", -1)) {
+                if (undescribed.remove(key.replaceAll("`|:.*", ""))) {
+                    keys.add(key);
+                }
+            }
+            if (!keys.isEmpty()) {
+                row.set(0, String.join(", ", keys));
+                table.append(row(row.toArray(String[]::new)));
+            }
+        }
+        undescribed.forEach(key -> table.append(row("`" + key + "`", UNDESCRIBED)));
+        assertCurrent(page, name, table);
+        assertThat(table).doesNotContain(UNDESCRIBED);
+    }
+
+    /** This also covers the mappings that are described in prose, and new ones that have no table yet. */
+    @Test
+    void theManualNamesEveryKeyThatAProfileParserAccepts() throws IOException {
+        Set<String> named = new HashSet<>();
+        for (String page : List.of("profiles", "json-profiles", "runbooks", "restart", "web-ui")) {
+            matches("`+([^`]+)`+", Files.readString(Path.of("src/docs", page + ".md")))
+                    .flatMap(code -> matches("([a-z-]+)", code))
+                    .forEach(named::add);
+        }
+        Set<String> accepted = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                matches("\\.allowOnly\\(([^)]*)\\)", Files.readString(file))
+                        .flatMap(arguments -> matches("\"([^\"]+)\"", arguments))
+                        .forEach(accepted::add);
+            }
+        }
+        assertThat(accepted).contains("extends", "idle-rate", "only-with-leader");
+        assertThat(accepted).filteredOn(key -> !named.contains(key)).isEmpty();
+    }
+
+    private static Stream<String> matches(String regex, String text) {
+        return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1));
+    }
+
+    /** The cells of a table as it is in the page, starting with its two heading lines. */
+    private static List<List<String>> rows(String page, String name) throws IOException {
+        return Files.readString(Path.of("src/docs", page))
+                .lines()
+                .dropWhile(line -> !line.equals("<!-- generated: " + name + " -->"))
+                .skip(1)
+                .takeWhile(line -> line.startsWith("|"))
+                .<List<String>>map(line -> Stream.of(line.substring(1).split("\\|"))
+                        .map(String::strip)
+                        .collect(Collectors.toCollection(ArrayList::new)))
+                .toList();
     }
 
     private static String perProfile(List<RuleSet> users, Function<RuleSet, List<String>> texts) {
