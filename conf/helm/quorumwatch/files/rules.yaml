@@ -57,7 +57,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the server is slow to apply committed entries{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: More than 64 batches of entries are waiting to be applied. This text quotes default thresholds; the cluster's may differ. Check the CPU load and disk latency on the server's host (`top`, `iostat -x 1 5`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: 'For consul, nomad: More than 64 batches of entries are waiting to be applied. Check the CPU load and disk latency on the server''s host (`top`, `iostat -x 1 5`). For vault: More than 64 batches of entries are waiting to be applied. Check the CPU load and disk latency on the node''s host (`top`, `iostat -x 1 5`). This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchApplyStalled
         expr: quorumwatch:condition_firing:alerting{condition="apply-stalled"}
         labels:
@@ -92,7 +92,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: autopilot reports an unhealthy server{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'A server responds late to the leader, or is too far behind it. This text quotes default thresholds; the cluster''s may differ. Run `curl -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" $CONSUL_HTTP_ADDR/v1/operator/autopilot/health` to find the server, then check its CPU load, its disk and its network. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: 'For consul: A server responds late to the leader, or is too far behind it. Run `curl -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" $CONSUL_HTTP_ADDR/v1/operator/autopilot/health` to find the server, then check its CPU load, its disk and its network. For nomad: A server responds late to the leader, or is too far behind it. Run `nomad operator autopilot health` to find the server, then check its CPU load, its disk and its network. For vault: The leader has lost contact with a node, or the node is too far behind. Run `vault operator raft autopilot state` to find the node, then check its process and its cluster port. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchBackendCommitSlow
         expr: quorumwatch:condition_firing:alerting{condition="backend-commit-slow"}
         labels:
@@ -365,7 +365,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the member is running out of file descriptors{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The share of the file descriptor limit that is in use is above 0.8. etcd stops accepting clients 150 below the limit. This text quotes default thresholds; the cluster's may differ. Find the client that leaks connections with `ss -tn` on the member's host, or raise LimitNOFILE for etcd. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: 'For etcd: The share of the file descriptor limit that is in use is above 0.8. etcd stops accepting clients 150 below the limit. Find the client that leaks connections with `ss -tn` on the member''s host, or raise LimitNOFILE for etcd. For vault: The share of the file descriptor limit that is in use is above 0.8. Find the client that leaks connections with `ss -tn` on the node''s host, or raise LimitNOFILE for Vault. For zookeeper: The share of the file descriptor limit that is in use is above 0.8. Find the client that leaks connections in /commands/connections on the AdminServer of the server, or raise LimitNOFILE. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchFinalityViolated
         expr: quorumwatch:condition_firing:alerting{condition="finality-violated"}
         labels:

@@ -4,7 +4,6 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.ConditionText;
 import io.quorumwatch.incident.diagnosis.CauseGuide;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +54,7 @@ record ConditionAlert(Alert alert, String cluster, Severity severity) {
 
     /** The most common variant matches by exclusion, so that clusters added later still alert. */
     private static List<ConditionAlert> perCluster(String key, List<RuleSet> users) {
-        Map<Text, List<String>> variants = RuleSet.variants(users, rules -> List.of(text(key, rules, "")));
+        Map<Text, List<String>> variants = RuleSet.variants(users, rules -> List.of(text(key, rules)));
         List<String> common = Collections.max(variants.values(), Comparator.comparingInt(List::size));
         List<String> others = variants.values().stream()
                 .filter(names -> !names.equals(common))
@@ -67,29 +66,48 @@ record ConditionAlert(Alert alert, String cluster, Severity severity) {
         return alerts;
     }
 
+    /** The metric does not name the profile. Where profiles differ, a built-in condition has generic text, and a rule that of each profile. */
     private static ConditionAlert forAnyCluster(String key, List<RuleSet> users) {
+        Map<String, List<String>> variants = RuleSet.variants(users, rules -> List.of(advice(key, rules, "")));
         boolean uniform =
-                RuleSet.variants(users, rules -> List.of(text(key, rules, ""))).size() == 1;
-        RuleSet rules = uniform || !Condition.keys().contains(key)
+                RuleSet.variants(users, rules -> List.of(text(key, rules))).size() == 1;
+        boolean builtIn = Condition.keys().contains(key);
+        RuleSet rules = uniform || !builtIn
                 ? users.get(0)
                 : new RuleSet(List.of(), CauseGuide.examplePlan(Catalogue.DEFAULT, Scope.CLUSTER));
         String note =
                 rules.limits(key).isEmpty() ? "" : " This text quotes default thresholds; the cluster's may differ.";
-        return of(key, text(key, rules, note), "", "acme");
+        String advice = builtIn || variants.size() == 1
+                ? advice(key, rules, note)
+                : variants.entrySet().stream()
+                        .map(variant -> "For " + String.join(", ", variant.getValue()) + ": " + variant.getKey())
+                        .collect(Collectors.joining(" ", "", note));
+        return of(key, text(key, rules, advice), "", "acme");
     }
 
-    private static Text text(String key, RuleSet rules, String note) {
-        ConditionText text = rules.plan().text();
+    /** The description, the note and the first step. */
+    private static String advice(String key, RuleSet rules, String note) {
         String first = Objects.requireNonNullElse(CauseGuide.firstStep(rules.plan(), key), "");
-        String description = Stream.of(text.description(key, null) + note, first, rules.whereToLook())
+        return sentences(rules.plan().text().description(key, null) + note, first);
+    }
+
+    private static Text text(String key, RuleSet rules) {
+        return text(key, rules, advice(key, rules, ""));
+    }
+
+    private static Text text(String key, RuleSet rules, String advice) {
+        return new Text(
+                rules.plan().text().summary(key, null),
+                sentences(advice, rules.whereToLook()),
+                rules.spec(key).audience(),
+                rules.spec(key).loudest());
+    }
+
+    private static String sentences(String... parts) {
+        return Stream.of(parts)
                 .filter(part -> !part.isBlank())
                 .map(RunbookPage::sentence)
                 .collect(Collectors.joining(" "));
-        return new Text(
-                text.summary(key, null),
-                description,
-                rules.spec(key).audience(),
-                rules.spec(key).loudest());
     }
 
     private static ConditionAlert of(String key, Text text, String matcher, String cluster) {

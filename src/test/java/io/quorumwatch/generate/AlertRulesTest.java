@@ -33,6 +33,14 @@ class AlertRulesTest {
     }
 
     @Test
+    void aRuleOfSeveralProfilesHasTheStepOfEach() {
+        assertThat(rule(AlertRules.yaml(null), "QuorumwatchAutopilotUnhealthy")
+                        .at("/annotations/description")
+                        .asText())
+                .containsSubsequence("For consul:", "For nomad:", "nomad operator", "For vault:", "vault operator");
+    }
+
+    @Test
     void whatTheAgentHasHeldIsNotHeldAgain() {
         String file = AlertRules.yaml(null);
         assertThat(rule(file, "QuorumwatchLeaderAbsent").has("for")).isFalse();

@@ -53,7 +53,7 @@ class ReferenceTablesTest {
                     .append(row(
                             "`" + key + "`",
                             RunbookPage.capitalised(RunbookPage.withCluster(
-                                    users.get(0).plan().text().summary(key, null), null)),
+                                    plainest(users).plan().text().summary(key, null), null)),
                             perProfile(
                                     users,
                                     rules -> List.of(rules.severities(key)
@@ -80,9 +80,17 @@ class ReferenceTablesTest {
         RunbookPage.byCause(scope)
                 .forEach((key, users) -> table.append(row(
                         "`" + key + "`",
-                        RunbookPage.withCluster(RunbookPage.causeSummary(key, users.get(0)), null),
+                        RunbookPage.withCluster(RunbookPage.causeSummary(key, plainest(users)), null),
                         users.stream().flatMap(rules -> rules.names().stream()).collect(Collectors.joining(", ")))));
         assertCurrent("causes.md", "causes", table);
+    }
+
+    /** The profile whose terms are closest to those of the manual. */
+    private static RuleSet plainest(List<RuleSet> users) {
+        return Stream.of("etcd", "mosaik")
+                .flatMap(name -> users.stream().filter(rules -> rules.names().contains(name)))
+                .findFirst()
+                .orElse(users.get(0));
     }
 
     @Test
