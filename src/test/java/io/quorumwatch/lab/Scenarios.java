@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The scenarios that every system has to pass. A system adds its own faults to them. */
 public final class Scenarios {
 
-    static final String LEADER_TRANSFER = "leader-transfer";
+    public static final String LEADER_TRANSFER = "leader-transfer";
 
     private static final Set<String> FAULTS =
             Set.of("kill-leader", "freeze-leader", "isolate-follower", "kill-majority");

@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 public final class Patroni implements SystemUnderTest {
 
     private static final String NOT_STREAMING = "replica-not-streaming";
+    private static final String REPLAY_PAUSED = "pause-replay";
     private static final String STORE_FROZEN = "freeze-dcs";
     private static final String PATRONI_FROZEN = "freeze-patroni";
+    private static final String PATRONI_KILLED = "kill-patroni";
     private static final String ISOLATED_REPLICA = "isolate-follower";
     private static final String ISOLATED_PRIMARY = "isolate-leader";
 
@@ -44,7 +46,8 @@ public final class Patroni implements SystemUnderTest {
 
     @Override
     public String versionCommand(Path server) {
-        return "echo $('%s/bin/python' -m patroni --version), $(pg_config --version)".formatted(server);
+        return "echo Patroni $('%s/bin/python' -m patroni --version | cut -d' ' -f2), $(pg_config --version)"
+                .formatted(server);
     }
 
     @Override
@@ -56,11 +59,13 @@ public final class Patroni implements SystemUnderTest {
                 Fault.of(ISOLATED_REPLICA, Target.FOLLOWER, on(Patroni::isolate)),
                 Fault.of(ISOLATED_PRIMARY, Target.LEADER, on(Patroni::isolate)),
                 Fault.of(NOT_STREAMING, Target.FOLLOWER, on(PatroniNodes::rejectReplication)),
+                Fault.of(REPLAY_PAUSED, Target.FOLLOWER, on(PatroniNodes::pauseReplay)),
                 Fault.of(
                         STORE_FROZEN,
                         Target.ALL,
                         (cluster, all) -> ((PatroniNodes) cluster).store().freeze()),
-                Fault.of(PATRONI_FROZEN, Target.LEADER, on((nodes, primary) -> freezePatroniOnly(primary))));
+                Fault.of(PATRONI_FROZEN, Target.LEADER, on((nodes, primary) -> freezePatroniOnly(primary))),
+                Fault.of(PATRONI_KILLED, Target.LEADER, on(Patroni::killPatroniOnly)));
         return Stream.concat(standard, own)
                 .map(fault -> fault.duration().compareTo(FAULT_DURATION) < 0 ? fault.lasting(FAULT_DURATION) : fault)
                 .toList();
@@ -83,6 +88,12 @@ public final class Patroni implements SystemUnderTest {
         return () -> Commands.run("kill -CONT %d", pid);
     }
 
+    /** As the OOM killer would. PostgreSQL keeps running. */
+    private static Undo killPatroniOnly(PatroniNodes nodes, Host primary) {
+        Commands.run("kill -KILL %d", primary.pid());
+        return () -> nodes.start(primary);
+    }
+
     @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         return new PatroniNodes(environment, testbed);
@@ -91,23 +102,26 @@ public final class Patroni implements SystemUnderTest {
     @Override
     public Set<String> acceptedCauses(String kind) {
         return switch (kind) {
-            case ISOLATED_PRIMARY -> Set.of("network-partition");
+            // The isolation includes the DCS.
+            case ISOLATED_PRIMARY, ISOLATED_REPLICA -> Set.of("network-partition", "dcs-unreachable");
+            case PATRONI_KILLED -> Set.of("member-stopped");
             case NOT_STREAMING -> Set.of("replica-not-streaming");
+            case REPLAY_PAUSED -> Set.of("replay-paused");
             case STORE_FROZEN -> Set.of("dcs-unreachable");
             case PATRONI_FROZEN -> Set.of("member-frozen");
             default -> Scenarios.acceptedCauses(kind);
         };
     }
 
-    /** The leader key expires after 30 s, and the replicas notice that within one loop of 10 s. */
+    /** A switchover. A failover waits up to 30 s for the leader key to expire, and counts as an outage. */
     @Override
     public Duration election() {
-        return Duration.ofSeconds(40);
+        return Duration.ofSeconds(10);
     }
 
     @Override
     public boolean risksSplitBrain(String kind) {
-        return kind.equals(PATRONI_FROZEN);
+        return kind.equals(PATRONI_FROZEN) || kind.equals(PATRONI_KILLED);
     }
 
     @Override
@@ -117,6 +131,6 @@ public final class Patroni implements SystemUnderTest {
 
     @Override
     public boolean isRecorded(String line) {
-        return !line.startsWith("#");
+        return true;
     }
 }

@@ -4,8 +4,11 @@ import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
 import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,8 +25,10 @@ final class Ensemble implements Cluster {
 
     private final Path jars;
     private final Testbed testbed;
+    private final boolean reconfigurable;
 
-    Ensemble(Path jars, Testbed testbed) {
+    Ensemble(Path jars, Testbed testbed, boolean reconfigurable) {
+        this.reconfigurable = reconfigurable;
         this.jars = jars;
         this.testbed = testbed;
     }
@@ -39,13 +44,15 @@ final class Ensemble implements Cluster {
                 .map(host -> "server.%d=%s:%d:%d\n".formatted(id(host), host.address(), QUORUM_PORT, ELECTION_PORT))
                 .collect(Collectors.joining());
         Path dataDirectory = member.write("myid", id(member) + "\n").getParent();
-        Path configuration = member.write("zoo.cfg", """
+        Path configuration =
+                member.write("zoo.cfg", """
                 tickTime=2000
                 initLimit=10
                 syncLimit=5
                 dataDir=%s
                 clientPort=%d
-                %s""".formatted(dataDirectory, CLIENT_PORT, servers));
+                reconfigEnabled=%b
+                %s""".formatted(dataDirectory, CLIENT_PORT, reconfigurable, servers));
         member.start(List.of(
                 JAVA.toString(),
                 "-Xmx128m",
@@ -54,10 +61,24 @@ final class Ensemble implements Cluster {
                 "-XX:-UsePerfData",
                 // The default of 64 MB for each log file would fill the member's disk.
                 "-Dzookeeper.preAllocSize=1024",
+                "-Dzookeeper.skipACL=" + (reconfigurable ? "yes" : "no"),
                 "-cp",
                 jars + "/*",
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 configuration.toString()));
+    }
+
+    /** ZooKeeper has no command that transfers leadership, but a leader hands over when a reconfiguration changes its quorum port. */
+    Undo moveQuorumPort(Host leader) {
+        String server = "server.%d=%s:%d:%d;%d"
+                .formatted(id(leader), leader.address(), QUORUM_PORT + 1, ELECTION_PORT, CLIENT_PORT);
+        // The handover may close the connection before the reply.
+        boolean unused = ZooKeeperClient.reconfigure(new InetSocketAddress(leader.address(), CLIENT_PORT), server);
+        Time.require(
+                "another server leads",
+                Duration.ofSeconds(30),
+                () -> leader().filter(next -> !next.equals(leader)).isPresent());
+        return Undo.NOTHING;
     }
 
     private int id(Host member) {

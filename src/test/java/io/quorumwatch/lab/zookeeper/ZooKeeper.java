@@ -5,9 +5,7 @@ import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
-import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Testbed;
-import io.quorumwatch.lab.testbed.Undo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +14,6 @@ import java.util.stream.Stream;
 
 /** ZooKeeper 3.9 with the timeouts of its sample configuration. */
 public final class ZooKeeper implements SystemUnderTest {
-
-    private static final Set<String> OWN_FAULTS = Set.of("isolate-leader", "freeze-follower");
 
     private final Path jars;
 
@@ -38,31 +34,19 @@ public final class ZooKeeper implements SystemUnderTest {
 
     @Override
     public List<Fault> faults() {
-        return Stream.concat(
-                        Scenarios.standard(CommonFaults.each(ZooKeeper::restart)).stream(),
-                        CommonFaults.all().stream().filter(fault -> OWN_FAULTS.contains(fault.kind())))
+        Fault.Injector transfer = CommonFaults.each((cluster, leader) -> ((Ensemble) cluster).moveQuorumPort(leader));
+        return Stream.concat(Scenarios.standard(transfer).stream(), Scenarios.further().stream())
                 .toList();
-    }
-
-    /** ZooKeeper has no command that transfers leadership, so operators restart the leader. */
-    private static Undo restart(Cluster cluster, Host leader) {
-        cluster.stop(leader);
-        cluster.start(leader);
-        return Undo.NOTHING;
     }
 
     @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
-        return new Ensemble(jars, testbed);
+        return new Ensemble(jars, testbed, faults.get(0).kind().equals(Scenarios.LEADER_TRANSFER));
     }
 
     @Override
     public Set<String> acceptedCauses(String kind) {
-        return switch (kind) {
-            case "isolate-leader" -> Set.of("network-partition");
-            case "freeze-follower" -> Set.of("member-frozen");
-            default -> Scenarios.acceptedCauses(kind);
-        };
+        return Scenarios.acceptedCauses(kind);
     }
 
     /** The followers give up on a silent leader after 10 s, and then elect another. */

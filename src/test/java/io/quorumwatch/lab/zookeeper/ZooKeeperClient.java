@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /** Enough of ZooKeeper's client protocol for one write. The official client would retry, and so hide failures. */
 final class ZooKeeperClient {
@@ -14,6 +15,8 @@ final class ZooKeeperClient {
     private static final int SESSION_TIMEOUT_MILLIS = 10_000;
     private static final int PASSWORD_BYTES = 16;
     private static final int SET_DATA = 5;
+    private static final int RECONFIG = 16;
+    private static final int NULL_STRING = -1;
     private static final int CLOSE_SESSION = -11;
     private static final int ANY_VERSION = -1;
 
@@ -24,12 +27,31 @@ final class ZooKeeperClient {
 
     /** Sets the data of the root znode in a new session, and returns whether the server confirmed it in time. */
     static boolean setRoot(InetSocketAddress server, byte[] data) {
+        return execute(server, setDataRequest(data));
+    }
+
+    /** Adds or changes a server, given as its line in the configuration. */
+    static boolean reconfigure(InetSocketAddress server, String line) {
+        byte[] joining = line.getBytes(StandardCharsets.UTF_8);
+        return execute(
+                server,
+                ByteBuffer.allocate(32 + joining.length)
+                        .putInt(1)
+                        .putInt(RECONFIG)
+                        .putInt(joining.length)
+                        .put(joining)
+                        .putInt(NULL_STRING)
+                        .putInt(NULL_STRING)
+                        .putLong(ANY_VERSION));
+    }
+
+    private static boolean execute(InetSocketAddress server, ByteBuffer request) {
         long deadline = Time.now() + Http.TIMEOUT.toMillis();
         try (Socket socket = new Socket()) {
             socket.connect(server, (int) Http.TIMEOUT.toMillis());
             send(socket, connectRequest());
             ByteBuffer unused = receive(socket, deadline);
-            send(socket, setDataRequest(data));
+            send(socket, request);
             boolean confirmed = receive(socket, deadline).getInt(ERROR_OFFSET) == 0;
             send(socket, ByteBuffer.allocate(8).putInt(2).putInt(CLOSE_SESSION));
             return confirmed;
