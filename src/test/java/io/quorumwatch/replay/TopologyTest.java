@@ -197,11 +197,47 @@ class TopologyTest {
     @Test
     void aStoppedFormerPrimaryOnlyWarns() {
         StarCluster cluster = healthy(EXTERNAL, 3, 1);
+        Topic risk = new Topic("split-brain-risk", "m1");
+        // The connections of a stopped server are reset at once.
+        cluster.noticeSeconds = 0;
         cluster.members.get(0).fault = StarCluster.Fault.KILLED;
         cluster.run(60);
 
-        assertThat(cluster.watch.last(new Topic("split-brain-risk", "m1")).severity())
-                .isEqualTo(Severity.WARNING);
+        assertThat(cluster.watch.last(risk).severity()).isEqualTo(Severity.WARNING);
         assertThat(cluster.cause()).isEqualTo("member-stopped m1");
+
+        // Its host reboots.
+        cluster.members.get(0).fault = StarCluster.Fault.FROZEN;
+        cluster.run(30);
+        assertThat(cluster.watch.last(risk).severity()).isEqualTo(Severity.WARNING);
+        cluster.watch.agentRestarts();
+        cluster.run(60);
+        assertThat(cluster.watch.last(risk).severity()).isEqualTo(Severity.WARNING);
+    }
+
+    @Test
+    void aFormerPrimaryThatWasHeardAfterItsPortClosedPages() {
+        StarCluster cluster = healthy(EXTERNAL.replace("default: 2s", "default: 30s"), 3, 1);
+        Topic risk = new Topic("split-brain-risk", "m1");
+        cluster.noticeSeconds = 20;
+        cluster.members.get(0).fault = StarCluster.Fault.KILLED;
+        cluster.run(60);
+        assertThat(cluster.watch.last(risk).severity()).isEqualTo(Severity.PAGE);
+
+        cluster.watch.agentRestarts();
+        cluster.run(300);
+        assertThat(cluster.watch.last(risk).severity()).isEqualTo(Severity.PAGE);
+    }
+
+    @Test
+    void followersThatHaveNotTimedOutYetDoNotProveThatTheAgentIsCutOff() {
+        StarCluster cluster = healthy(EXTERNAL.replace("default: 2s", "default: 30s"), 3, 1);
+        cluster.noticeSeconds = 30;
+        cluster.members.get(0).fault = StarCluster.Fault.FROZEN;
+        cluster.run(60);
+
+        assertThat(cluster.watch.incidents())
+                .isNotEmpty()
+                .allMatch(incident -> incident.causes().get(0).cause().equals("member-frozen"));
     }
 }

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -93,10 +94,14 @@ final class SightDiagnosis implements Diagnosis {
                         && !member.look().mayBeAStandIn())
                 .toList();
         boolean paused = file.stands(Condition.WATCHER_PAUSED);
+        // A derived link lasts until the followers' own timeout has passed.
+        Duration givenUp = file.plan().catalogue().topology() == Topology.MESH
+                ? GIVEN_UP
+                : GIVEN_UP.plus(file.plan().terms().electionTimeout());
         boolean tooEarly = unseen.stream()
                 .map(member -> member.outage().failsSoSince())
                 .filter(Objects::nonNull)
-                .anyMatch(since -> now.isBefore(since.plus(GIVEN_UP)));
+                .anyMatch(since -> now.isBefore(since.plus(givenUp)));
         // Of a few that do not answer it is likelier that they cannot, until their peers have had the time to miss
         // them.
         boolean tooFew = tooEarly && 2 * unseen.size() < file.members().size();

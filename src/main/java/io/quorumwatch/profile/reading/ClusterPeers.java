@@ -40,6 +40,9 @@ final class ClusterPeers {
     /** The latest member list. It outlasts its leader, because it matters most when there is none. */
     private @Nullable List<MemberStatus.Peer> listed;
 
+    private @Nullable Follower lastLeader;
+    private double lastTerm = Double.NaN;
+
     private ClusterPeers(Profile profile, ClusterConfig cluster, PeerNames names, Duration maxAge) {
         this.profile = profile;
         this.names = names;
@@ -70,12 +73,16 @@ final class ClusterPeers {
         members.keySet().retainAll(group);
         group.forEach(name -> members.computeIfAbsent(name, unused -> new Follower()));
         claims.keepOnly(members.keySet());
+        if (!members.containsValue(lastLeader)) {
+            lastLeader = null;
+        }
     }
 
     /** Forgets everything that has a timestamp. */
     void startOver() {
         members.replaceAll((name, known) -> new Follower());
         claims.keepOnly(Set.of());
+        lastLeader = null;
     }
 
     LeaderClaims claims() {
@@ -101,6 +108,9 @@ final class ClusterPeers {
             return new Result(null, null);
         }
         Instant now = scrape.answeredAt();
+        if (profile.catalogue().topology() == Topology.EXTERNAL && followsFormerLeader(name, signals.build())) {
+            signals.set(Signal.HEARS_LEADER, 0);
+        }
         member.scraped(signals.build(), now);
         member.report = PeerReport.of(
                 profile.json().peers(), scrape, page, member.signals.isTrue(Signal.LEADS), member.tookOver);
@@ -113,6 +123,19 @@ final class ClusterPeers {
             signals.set(Signals.PROVEN_LAG, provenLag(scrape, member, leader, staleIndex));
         }
         return new Result(links(name, member, signals, now), own == null ? listed : own);
+    }
+
+    /** Followers can stay connected to a leader that has stepped down. Only a higher term shows that they have another. */
+    private boolean followsFormerLeader(String name, Signals signals) {
+        if (signals.isTrue(Signal.LEADS)) {
+            lastLeader = members.get(name);
+            lastTerm = signals.get(Signal.TERM);
+            return false;
+        }
+        return lastLeader != null
+                && lastLeader.failingSince == null
+                && lastLeader.signals.isFalse(Signal.LEADS)
+                && signals.get(Signal.TERM) <= lastTerm;
     }
 
     private @Nullable Map<String, Boolean> links(String name, Follower member, Signals.Builder signals, Instant now) {

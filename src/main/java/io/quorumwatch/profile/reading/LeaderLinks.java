@@ -110,7 +110,7 @@ final class LeaderLinks {
             tolerated = now.minus(settling);
             leader = leader(now);
             led = count(member -> member.signals.isTrue(Signal.HEARS_LEADER));
-            boolean electing = topology != Topology.EXTERNAL && led == 0 && count(member -> true) >= quorum;
+            boolean electing = led == 0 && count(member -> true) >= quorum;
             electingSince = Instants.since(electingSince, electing, now);
         }
 
@@ -140,6 +140,10 @@ final class LeaderLinks {
             member.detachedSince = Instants.since(member.detachedSince, detached && led > 0, now);
             if (!detached) {
                 return (member.signals.isTrue(Signal.HEARS_LEADER) || health != null) ? Boolean.TRUE : null;
+            }
+            if (member.detachedSince == null && topology == Topology.EXTERNAL) {
+                // These members need no links to get a leader, so having none says nothing about the network.
+                return true;
             }
             if (member.detachedSince == null) {
                 return member.connected && (electingSince == null || now.isBefore(electingSince.plus(longestElection)));

@@ -9,7 +9,9 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +19,28 @@ import java.util.Set;
 
 /**
  * Evaluates {@code split-brain-risk}. Where no majority fences a leader, it may go on accepting writes until it is seen to have stepped
- * down. A refused connection usually means that it has stopped, so that only warns.
+ * down. A refused connection means that it has stopped, which only warns, unless followers kept hearing it: then only the process that
+ * the agent scrapes has stopped, and nothing is left to demote the server.
  */
 final class FormerLeaders {
 
     /** The members for which the condition has been true, and that have not responded since. */
     private final Set<String> atRisk = new HashSet<>();
 
+    /** What is known about the members whose port has refused a connection since they last responded. */
+    private final Map<String, Stop> stops = new HashMap<>();
+
+    /** A later timeout, as in a reboot, changes none of these. */
+    private enum Stop {
+        PORT_CLOSED,
+        FOLLOWERS_LOST_IT,
+        STILL_HEARD
+    }
+
     void resume(Verdict before) {
         if (Condition.SPLIT_BRAIN_RISK.isOf(before) && before.firing() && before.subject() != null) {
             atRisk.add(before.subject());
+            stops.put(before.subject(), before.severity() == Severity.WARNING ? Stop.PORT_CLOSED : Stop.STILL_HEARD);
         }
     }
 
@@ -35,26 +49,52 @@ final class FormerLeaders {
             return;
         }
         List<String> leaders = view.state().leaders(now);
-        atRisk.removeIf(name -> view.member(name) == null);
+        for (Set<String> names : List.of(atRisk, stops.keySet())) {
+            names.removeIf(name -> {
+                MemberView member = view.member(name);
+                return member == null || member.observed().up();
+            });
+        }
         for (MemberView member : view.committee()) {
-            if (member.observed().up()) {
-                atRisk.remove(member.name());
-            } else if (member.failingSince() != null
-                    && !member.seen(now)
-                    && member.signals().isTrue(Signal.LEADS)
-                    && !leaders.isEmpty()) {
-                atRisk.add(member.name());
-            }
+            observe(now, view, member, !leaders.isEmpty());
             if (!member.looked()) {
                 findings.reportUnknown(
                         Condition.SPLIT_BRAIN_RISK, member.name(), UnknownReason.NOT_LOOKED_YET, Map::of);
             } else if (atRisk.contains(member.name())) {
-                Severity atMost = member.sight(now) == MemberView.Sight.GONE ? Severity.WARNING : Severity.CRITICAL;
+                Stop stop = stops.get(member.name());
+                Severity atMost = stop == null || stop == Stop.STILL_HEARD ? Severity.CRITICAL : Severity.WARNING;
                 findings.reportTrue(
                         Condition.SPLIT_BRAIN_RISK, member.name(), now, atMost, () -> Map.of(Figures.LEADERS, leaders));
             } else {
                 findings.reportFalse(Condition.SPLIT_BRAIN_RISK, member.name(), Map::of);
             }
         }
+    }
+
+    private void observe(Instant now, ClusterView view, MemberView member, boolean anotherLeads) {
+        Instant failingSince = member.failingSince();
+        if (failingSince == null || member.seen(now)) {
+            return;
+        }
+        if (member.sight(now) == MemberView.Sight.GONE) {
+            stops.putIfAbsent(member.name(), Stop.PORT_CLOSED);
+        }
+        if (!member.signals().isTrue(Signal.LEADS)) {
+            return;
+        }
+        if (anotherLeads) {
+            atRisk.add(member.name());
+        } else if (!atRisk.contains(member.name())) {
+            stops.replace(member.name(), Stop.PORT_CLOSED, whatFollowersShow(now, view, failingSince));
+        }
+    }
+
+    private static Stop whatFollowersShow(Instant now, ClusterView view, Instant closedAt) {
+        if (Leaderless.heard(view, now)) {
+            // Longer than an orderly shutdown, and shorter than what is left of the leader's lease.
+            Duration shutdown = view.plan().terms().electionTimeout().dividedBy(2);
+            return now.isAfter(closedAt.plus(shutdown)) ? Stop.STILL_HEARD : Stop.PORT_CLOSED;
+        }
+        return view.count(follower -> follower.joined(now)) > 0 ? Stop.FOLLOWERS_LOST_IT : Stop.PORT_CLOSED;
     }
 }
