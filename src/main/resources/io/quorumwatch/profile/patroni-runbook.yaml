@@ -4,12 +4,15 @@ symptoms:
   connectivity: {conditions: [replica-not-streaming]}
 
 causes:
+  member-stopped: &starts {explains: [postgres-stopped]}
+  member-frozen: *starts
+  member-restarted: *starts
   network-partition:
     explains: [dcs-unreachable]
   dcs-unreachable:
     summary: Patroni cannot reach the distributed configuration store (DCS). Without it, the primary demotes itself and no replica is promoted.
     when: [dcs-unreachable]
-    explains: [postgres-stopped, crash-loop, quorum-lost, quorum-margin, leadership, progress]
+    explains: [postgres-stopped, replica-not-streaming, crash-loop, quorum-lost, quorum-margin, leadership, progress]
     remedy: >-
       Check the DCS and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
       is back. Do not promote a node with pg_ctl, because that can give two primaries.
@@ -28,6 +31,12 @@ causes:
     remedy: >-
       Read the PostgreSQL log of {member}, which says why it cannot stream from {leader-name}. Check the PostgreSQL port, pg_hba.conf and the
       replication password. If the WAL that it needs has been removed, it must be rebuilt; see `patronictl reinit --help`.
+  replay-paused:
+    summary: WAL replay was paused on a replica.
+    when: [replay-paused]
+    explains: [replay-behind, progress]
+    remedy: >-
+      Find out whether a backup or another job paused replay on {member}. When that has ended, run `SELECT pg_wal_replay_resume()` there.
 
 remedies:
   wrong-url: Set the URL of {member} (now {url}) to Patroni's REST API, which listens on `restapi.listen` (usually port 8008).

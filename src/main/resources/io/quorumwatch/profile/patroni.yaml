@@ -4,10 +4,12 @@ extends: raft
 topology: external
 terminology: {member: node, leader: primary, follower: replica, index: WAL position}
 
-# /cluster is not read: it blocks without the DCS, and drops a dead member instead of reporting it.
 pages: {format: none}
 requests:
-  status: {path: /patroni}
+  # /patroni and /metrics have the same data, but block while PostgreSQL starts.
+  status: {path: /health, statuses: [200, 503]}
+  # Blocks without the DCS.
+  cluster: {path: /cluster, every: 1m}
 
 parameters:
   # Patroni's ttl.
@@ -36,7 +38,9 @@ signals:
     - {request: status, field: /xlog/location}
     - {request: status, field: /xlog/received_location, zero-is-absent: true}
     - &replayed {request: status, field: /xlog/replayed_location, zero-is-absent: true}
+  # Not applied-index: while a transaction is open, the flushed WAL can end inside a record, which no replica can replay yet.
   replayed-position: [*replayed, {request: status, field: /xlog/location}]
+  unready: [{request: status, field: /xlog/paused, missing: 0}]
   replica: [{request: status, field: /role, equals: replica}]
   streaming: [*streaming]
   locked: [{request: status, field: /cluster_unlocked, equals: false, missing: 1}]
@@ -49,6 +53,9 @@ signals:
 
 identity: [{request: status, field: /patroni/name}]
 restart: {start-time: {request: status, field: /postmaster_start_time}}
+
+# For init only. It is no member list, because a dead node disappears from it.
+peers: {request: cluster, list: /members, id: /name, address: /api_url}
 
 charts:
   lag: {title: WAL bytes behind the primary, computed: lag}
@@ -64,7 +71,7 @@ restart-advice:
 
 conditions:
   # Longer than a switchover. A failover takes up to ttl plus loop_wait.
-  leader-absent: {warning: 15s, page: 1m}
+  leader-absent: {warning: 10s, page: 45s}
   leader-multiple: {warning: 3s, page: 5s, summary: "more than one node accepts writes"}
   quorum-margin: {summary: "no replica could take over from the primary"}
   member-lagging: {description: "A replica has received more than {raft-lag-entries} bytes of WAL less than the primary has written."}
@@ -98,7 +105,8 @@ rules:
     value: streaming
     below: 1
     when: [replica, in-group, locked, {value: *dcs-silence, below: 15s}]
-    for: 20s
+    # Longer than a failover.
+    for: 45s
     summary: "{member} is not streaming from the primary"
     description: The replica reaches the DCS, which names a primary, but has no replication connection.
   replay-behind:
@@ -109,8 +117,14 @@ rules:
     summary: "{member} is slow to replay WAL"
     description: More than {threshold} bytes have been received but not replayed. Queries see old data, and a promotion would take longer.
     remedy: >-
-      Run `SELECT pg_is_wal_replay_paused()` on {member}, and look for long queries in pg_stat_activity, which delay replay. Then check its
-      disk with `iostat -x 1 5`.
+      Look for long queries in pg_stat_activity on {member}, which delay replay. Then check its disk with `iostat -x 1 5`.
+  replay-paused:
+    concern: raft
+    value: unready
+    above: 0
+    for: 10s
+    summary: "WAL replay is paused on {member}"
+    description: The replica receives WAL but does not apply it, so its queries see old data.
   failover-paused:
     concern: leader
     scope: leader

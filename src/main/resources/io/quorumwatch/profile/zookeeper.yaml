@@ -52,6 +52,8 @@ conditions:
   member-hung: off
   election-fruitless: off
   commit-frozen: off
+  # The uptime starts again at each election.
+  crash-loop: off
   # The index starts again in each epoch.
   history-rewritten: off
   history-diverging: off
