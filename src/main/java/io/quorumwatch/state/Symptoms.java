@@ -66,7 +66,7 @@ final class Symptoms {
 
     /** Whether the member has no working connection to a leader that has a majority. */
     boolean isDetached() {
-        if (signals.isFalse(Signal.HEARS_LEADER) || isMajorityStopped()) {
+        if (signals.isFalse(Signal.HEARS_LEADER) || isMajorityStopped() || followsNobody()) {
             return true;
         }
         // Link gauges can outlast a fault, so a passing health check overrules them.
@@ -92,13 +92,25 @@ final class Symptoms {
         Membership membership = cluster.membership();
         long stopped = cluster.members().stream()
                 .filter(peer -> membership.voters().contains(peer.name()))
-                .filter(peer -> peer.up()
-                        ? peer.signals().isFalse(Signal.IN_GROUP)
-                        : peer.lastSuccess() != null
-                                && peer.reachability(now) == Reachability.REFUSED
-                                && !Objects.equals(member.linkTo(peer), true))
+                .filter(peer -> peer.up() ? peer.signals().isFalse(Signal.IN_GROUP) : hasStopped(peer))
                 .count();
         return membership.votes() - stopped < membership.majority();
+    }
+
+    /** Whether every member is known not to lead, whichever leader this one still remembers. */
+    private boolean followsNobody() {
+        Membership membership = cluster.membership();
+        return plan.catalogue().topology() == Topology.LEADER
+                && membership.size() == membership.group().size()
+                && cluster.members().stream()
+                        .allMatch(peer -> peer.up() ? peer.signals().isFalse(Signal.LEADS) : hasStopped(peer));
+    }
+
+    /** For a peer that does not respond. One that is still linked has only closed the port that the agent uses. */
+    private boolean hasStopped(ObservedMember peer) {
+        return peer.lastSuccess() != null
+                && peer.reachability(now) == Reachability.REFUSED
+                && !Objects.equals(member.linkTo(peer), true);
     }
 
     /** For a member that does not report whether it hears a leader. A voter that is not watched may lead. */

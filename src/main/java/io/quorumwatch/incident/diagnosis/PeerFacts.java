@@ -21,7 +21,7 @@ public final class PeerFacts {
     /** A logged link timeout this close to the start of an outage belongs to it. */
     private static final Duration SAME_OUTAGE = Duration.ofSeconds(30);
 
-    /** The supported systems drop a silent peer within this time, or within two election timeouts. */
+    /** Without the parameter {@code peer-timeout}, a system drops a silent peer within this time or two election timeouts. */
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(6);
 
     private PeerFacts() {}
@@ -107,8 +107,9 @@ public final class PeerFacts {
     private static boolean timedOut(CaseFile file, MemberCase member, Instant now) {
         Instant since = member.history().outage().since();
         ClusterTerms terms = file.plan().terms();
-        Duration timeout =
+        Duration usual =
                 Collections.max(List.of(PEER_TIMEOUT, terms.electionTimeout().multipliedBy(2)));
+        Duration timeout = file.plan().cluster().parameters().duration("peer-timeout", usual);
         return since != null
                 && !now.isBefore(since.plus(timeout).plus(terms.pollEvery().multipliedBy(2)));
     }

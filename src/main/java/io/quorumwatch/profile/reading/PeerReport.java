@@ -45,12 +45,13 @@ final class PeerReport {
             List<PeerTable.Row> rows = leads || !definition.onlyWhenLeading()
                     ? definition.rows().read(page::samples, scrape.responses())
                     : null;
-            if (rows == null) {
+            // A member list includes its author, so an empty one is not ready yet.
+            if (rows == null || (rows.isEmpty() && definition.listsMembers())) {
                 continue;
             }
             Map<String, PeerTable.Row> byId = new TreeMap<>();
             rows.forEach(row -> byId.putIfAbsent(Peers.canonical(row.id()), row));
-            if (members == null && definition.listsMembers() && !byId.isEmpty()) {
+            if (members == null && definition.listsMembers()) {
                 // A member whose vote is unknown counts as a voter, which can only make restart advice stricter.
                 members = byId.entrySet().stream()
                         .map(row -> new MemberStatus.Peer(
