@@ -51,8 +51,10 @@ public final class Vault implements SystemUnderTest {
 
     @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
-        return new VaultNodes(
-                program, testbed, faults.stream().anyMatch(fault -> fault.kind().equals(AUDIT)));
+        List<String> kinds = faults.stream().map(Fault::kind).toList();
+        // The agent's token is optional, so the lab tests both ways.
+        boolean hasToken = Scenarios.further().stream().map(Fault::kind).anyMatch(kinds::contains);
+        return new VaultNodes(program, testbed, kinds.contains(AUDIT), hasToken);
     }
 
     @Override

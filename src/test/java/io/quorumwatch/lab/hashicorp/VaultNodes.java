@@ -8,6 +8,7 @@ import io.quorumwatch.lab.testbed.Http;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,19 +21,22 @@ final class VaultNodes implements Cluster {
 
     private static final int API_PORT = 8200;
     private static final int CLUSTER_PORT = 8201;
+    private static final String POLICY = "path \"sys/storage/raft/configuration\" { capabilities = [\"read\"] }";
     private static final Duration SETUP = Duration.ofSeconds(90);
 
     private final Path program;
     private final Testbed testbed;
     private final boolean audits;
+    private final boolean agentHasToken;
     private final Set<Host> toUnseal = ConcurrentHashMap.newKeySet();
     private Undo unsealing = Undo.NOTHING;
     private volatile String token = "";
 
-    VaultNodes(Path program, Testbed testbed, boolean audits) {
+    VaultNodes(Path program, Testbed testbed, boolean audits, boolean agentHasToken) {
         this.program = program;
         this.testbed = testbed;
         this.audits = audits;
+        this.agentHasToken = agentHasToken;
     }
 
     @Override
@@ -96,6 +100,16 @@ final class VaultNodes implements Cluster {
                         .path("sealed")
                         .asBoolean(true)));
         require(first, "POST /v1/sys/mounts/lab", "{\"type\":\"kv\"}");
+        if (agentHasToken) {
+            require(
+                    first,
+                    "PUT /v1/sys/policies/acl/quorumwatch",
+                    JsonObject.of("policy", POLICY).encode());
+            String request = "{\"policies\":[\"quorumwatch\"],\"no_default_policy\":true}";
+            Http.Response created =
+                    Http.retry("Vault creates a token", () -> send(first, "POST /v1/auth/token/create", request));
+            first.write("token", created.json().at("/auth/client_token").asText());
+        }
         if (audits) {
             testbed.hosts()
                     .forEach(host ->
@@ -110,6 +124,13 @@ final class VaultNodes implements Cluster {
                                 .at("/data/voters")
                                 .size()
                         == testbed.hosts().size());
+    }
+
+    @Override
+    public List<String> settings() {
+        return agentHasToken
+                ? List.of("bearer-token-file: " + testbed.hosts().get(0).disk().resolve("token"))
+                : List.of();
     }
 
     @Override
