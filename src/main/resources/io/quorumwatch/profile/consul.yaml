@@ -47,7 +47,7 @@ charts:
   commits: {title: Entries committed per second, rate: commit-index}
 
 conditions:
-  leader-absent: {warning: 20s, page: 1m}
+  leader-absent: {warning: 20s, page: 1m, clear-after: 10s}
   # No signal shows heartbeats, elections or waiting writes.
   member-hung: off
   election-fruitless: off

@@ -14,6 +14,8 @@ requests:
 parameters:
   # Nomad draws it from between 1 s and 2 s, times raft_multiplier.
   election-timeout: {type: duration, default: 2s}
+  # Gossip between servers is tuned for a wide area network, and takes this long to declare one failed.
+  peer-timeout: {type: duration, default: 1m}
   # The number of voters, if the token cannot read the member list and not all of them are configured.
   committee-size: {type: number}
 

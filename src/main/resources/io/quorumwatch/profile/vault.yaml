@@ -6,6 +6,8 @@ capabilities: [forwards-to-leader]
 terminology: {member: node, leader: Vault leader, follower: standby}
 
 pages: {path: "/v1/sys/metrics?format=prometheus"}
+# After a leader freezes, the other nodes do not respond for about 4 s while one takes over. That must not be three failed scrapes.
+poll-every: 2s
 requests:
   # Each node answers these two itself, without a token and without an audit entry.
   health: {path: /v1/sys/health, statuses: [200, 429, 472, 473, 474, 501, 503, 530]}
@@ -57,7 +59,7 @@ restart-advice:
   warn: [{message: "{member} comes back sealed, unless it has auto-unseal."}]
 
 conditions:
-  leader-absent: {warning: 20s, page: 1m}
+  leader-absent: {warning: 20s, page: 1m, clear-after: 10s}
   # No signal shows heartbeats, elections or waiting writes.
   member-hung: off
   election-fruitless: off
@@ -77,12 +79,11 @@ rules:
       service.
     explains: [quorum-lost, quorum-margin, partition, bond-missing, bond-flapping, leader-absent, member-not-serving, autopilot-unhealthy]
   audit-failing:
-    scope: leader
     value: unready
     above: 0
     availability: not_ready
     for: {warning: 5s, page: 15s, clear-after: 5s}
-    summary: Vault rejects requests because it cannot write its audit log
+    summary: "{member} rejects requests because it cannot write its audit log"
     description: Vault fails a request that no audit device has recorded.
     remedy: >-
       Free space on the audit volume of {member} (`df`), or repair the destination of its audit device. Send Vault SIGHUP if you replace the
