@@ -84,7 +84,7 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: Vault rejects requests because it cannot write its audit log{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          summary: '{{ $labels.watched }}: the node rejects requests because it cannot write its audit log{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Vault fails a request that no audit device has recorded. This text quotes default thresholds; the cluster's may differ. Free space on the audit volume of the node (`df`), or repair the destination of its audit device. Send Vault SIGHUP if you replace the file. Disabling the device would lose the salt of its hashes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchAutopilotUnhealthy
         expr: quorumwatch:condition_firing:alerting{condition="autopilot-unhealthy"}
