@@ -2,6 +2,7 @@ package io.quorumwatch.cli.check;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
 import io.quorumwatch.cli.console.Counted;
 import io.quorumwatch.config.MemberConfig;
 import java.util.ArrayList;
@@ -62,21 +63,34 @@ final class MemberCoverage {
                 .filter(Objects::nonNull)
                 .distinct()
                 .forEach(reason -> warnings.add(new ConfigWarning(key, "no_member_list", reason)));
-        Set<String> others = new TreeSet<>();
-        readings.forEach(reading -> others.addAll(reading.status().knownIds()));
-        others.removeIf(id -> readings.stream().anyMatch(reading -> id.equals(reading.identity())));
-        if (others.size() > failed) {
+        int others = otherMembers(readings);
+        if (others > failed) {
             boolean onlyLearners =
                     readings.stream().allMatch(reading -> reading.signals().isTrue(Signal.LEARNER));
             warnings.add(new ConfigWarning(
                     key,
                     "unwatched_members",
-                    "the metrics show at least " + Counted.of(others.size() - failed, "more member")
+                    "the metrics show at least " + Counted.of(others - failed, "more member")
                             + " than the configuration has; "
                             + (onlyLearners
                                     ? "a learner cannot list them, so run init with the address of a voter"
                                     : "add every member")));
         }
         return warnings;
+    }
+
+    /** The least number of members that exist beside those that were read. */
+    private static int otherMembers(List<MemberReading> readings) {
+        Set<String> named = new TreeSet<>();
+        readings.forEach(reading -> named.addAll(reading.status().knownIds()));
+        named.removeIf(id -> readings.stream().anyMatch(reading -> id.equals(reading.identity())));
+        List<Signals> signals = readings.stream().map(MemberReading::signals).toList();
+        int counted = signals.stream()
+                .mapToInt(each -> (int) each.get(Signal.COMMITTEE_SIZE))
+                .max()
+                .orElse(0);
+        boolean ledByAnother = signals.stream().allMatch(each -> each.isFalse(Signal.LEADS))
+                && signals.stream().anyMatch(each -> each.isTrue(Signal.HEARS_LEADER));
+        return Math.max(Math.max(named.size(), counted - readings.size()), ledByAnother ? 1 : 0);
     }
 }

@@ -8,6 +8,8 @@ import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.definition.JsonSources;
+import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.Look;
 import java.net.URI;
 import java.util.ArrayList;
@@ -61,8 +63,9 @@ final class MemberFinder {
         String profile = given.get(0).match().profile();
         ClusterConfig cluster =
                 cluster(profile, given.stream().map(Detection::url).toList(), access);
-        boolean hasTables = !Profiles.load().profile(profile).json().peers().isEmpty();
-        if (!hasTables && Profiles.load().readerFor(cluster).probes().memberList() == null) {
+        JsonSources json = Profiles.load().profile(profile).json();
+        if (json.peers().isEmpty()
+                && Profiles.load().readerFor(cluster).probes().memberList() == null) {
             return given.stream().map(each -> new Member(null, each)).toList();
         }
         List<Observation> observed = observe(cluster, new HashMap<>());
@@ -70,6 +73,11 @@ final class MemberFinder {
         listed.addAll(list);
         if (list.isEmpty()) {
             MemberCoverage.warnings(profile, observed, failed).forEach(warning -> warnings.add(warning.text()));
+            if (!warnings.isEmpty()
+                    && !hasCredentials
+                    && json.plan().requests().stream().anyMatch(JsonRequest::needsCredentials)) {
+                warnings.add("the member list needs credentials; with --bearer-token-file, one address is enough");
+            }
             return given.stream().map(each -> new Member(null, each)).toList();
         }
         List<Member> members = new ArrayList<>();
@@ -86,7 +94,7 @@ final class MemberFinder {
             if (!covered
                     && members.stream().noneMatch(each -> each.detection().url().equals(detection.url()))) {
                 warnings.add(UrlHost.memberName(detection.url())
-                        + " is not in the member list; remove it if it belongs to another cluster");
+                        + " is not in the member list; remove it if it belongs to another cluster or is only a client");
                 members.add(new Member(null, detection));
             }
         }

@@ -1,0 +1,122 @@
+package io.quorumwatch.cli.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.quorumwatch.cli.CliHarness;
+import io.quorumwatch.cli.CliHarness.Ended;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.testing.MockApi;
+import io.quorumwatch.testing.TestClusters;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code init} against the shortened responses of real three-node clusters, which are served at three loopback addresses. */
+@ExtendWith(VertxExtension.class)
+class InitSystemsVertxTest {
+
+    private final List<MockApi> members = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private void serve(Vertx vertx, String system) throws Exception {
+        members.add(new MockApi(vertx));
+        int port = members.get(0).port();
+        members.add(new MockApi(vertx, "127.0.0.2", port));
+        members.add(new MockApi(vertx, "127.0.0.3", port));
+        // Patroni lists the URL of each member's API.
+        JsonObject responses = new JsonObject(Files.readString(Path.of("src/test/resources/systems", system + ".json"))
+                .replace(":8008/", ":" + port + "/"));
+        for (int i = 0; i < members.size(); i++) {
+            MockApi member = members.get(i);
+            responses
+                    .getJsonArray("members")
+                    .getJsonObject(i)
+                    .mergeIn(responses.getJsonObject("all"))
+                    .forEach(response -> member.put(
+                            response.getKey(), 200, response.getValue().toString()));
+        }
+    }
+
+    private static Ended init(String... arguments) {
+        return CliHarness.ofProgram()
+                .run(Stream.concat(Stream.of("init"), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "vault, m0, m1, m2",
+        "nomad, m0.global, m1.global, m2.global",
+        "consul, m0, m1, m2",
+        "zookeeper, 1, 2, 3",
+        "patroni, m0, m1, m2"
+    })
+    void anyAddressGivesTheProfileAndAllMembers(String system, String first, String second, String third, Vertx vertx)
+            throws Exception {
+        serve(vertx, system);
+        String token = Files.writeString(directory.resolve("token"), "secret").toString();
+        for (MockApi member : members) {
+            Ended ended = init(member.address(), "--bearer-token-file", token, "--trust-member-list");
+
+            assertThat(ended.err()).isEmpty();
+            ClusterConfig cluster = ConfigLoader.parse(
+                            ended.out(), directory.resolve("agent.yaml"), TestClusters.VOCABULARY)
+                    .clusters()
+                    .get(0);
+            assertThat(cluster.profile()).isEqualTo(system);
+            assertThat(cluster.members())
+                    .extracting(MemberConfig::name, each -> each.metrics().getAuthority())
+                    .containsExactly(
+                            tuple(first, members.get(0).address()),
+                            tuple(second, members.get(1).address()),
+                            tuple(third, members.get(2).address()));
+        }
+    }
+
+    /** The first member leads and counts its peers. The second only knows that it has a leader. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void oneVaultNodeWithoutATokenIsKnownToBeIncomplete(int given, Vertx vertx) throws Exception {
+        serve(vertx, "vault");
+
+        assertThat(init(members.get(given).address()).err())
+                .contains("at least " + (2 - given) + " more member", "--bearer-token-file");
+        assertThat(members.get(given).requests()).noneMatch(request -> request.contains("/storage/raft/"));
+    }
+
+    @Test
+    void allVaultNodesNeedNoToken(Vertx vertx) throws Exception {
+        serve(vertx, "vault");
+
+        Ended ended = init(members.stream().map(MockApi::address).toArray(String[]::new));
+
+        assertThat(ended.code()).isZero();
+        assertThat(ended.err()).isEmpty();
+    }
+
+    @Test
+    void aRefusedRequestAsksForCredentials(Vertx vertx) throws Exception {
+        MockApi server = new MockApi(vertx);
+        server.put("/v1/agent/self", 403, "Permission denied");
+
+        Ended ended = init(server.address());
+
+        assertThat(ended.code()).isOne();
+        assertThat(ended.err()).contains("consul or nomad", "--bearer-token-file");
+    }
+}
