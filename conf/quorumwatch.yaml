@@ -72,7 +72,9 @@ notify:
 
 clusters:
   - name: acme.mainnet                  # used in /health/NAME and as the "watched" label
-    profile: zipnet                     # etcd, mosaik, zipnet, netsy, zksync, interop, or one from profile-files
+
+    # etcd, vault, nomad, consul, zookeeper, patroni, mosaik, zipnet, netsy, zksync, interop, or one from profile-files.
+    profile: zipnet
 
     # Scrape interval, from 100ms to 1h. The default depends on the profile.
     #poll-every: 1s
