@@ -45,7 +45,7 @@ patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-m
   partition, bond-flapping, quorum-lost, quorum-margin, member-lagging, catch-up-stuck,
   member-not-serving, member-down, connections-failing, certificate-expiring, crash-loop,
   watcher-blind, cluster-not-ready, postgres-stopped, dcs-unreachable, replica-not-streaming,
-  replay-behind, replay-paused, failover-paused]
+  replay-behind, failover-paused]
 vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
   catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,

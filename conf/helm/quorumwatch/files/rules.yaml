@@ -729,14 +729,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node is slow to replay WAL{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: More than 16777216 bytes have been received but not replayed. Queries see old data, and a promotion would take longer. This text quotes default thresholds; the cluster's may differ. Look for long queries in pg_stat_activity on the node, which delay replay. Then check its disk with `iostat -x 1 5`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
-      - alert: QuorumwatchReplayPaused
-        expr: quorumwatch:condition_firing:alerting{condition="replay-paused"}
-        labels:
-          audience: on-call
-        annotations:
-          summary: '{{ $labels.watched }}: WAL replay is paused on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The replica receives WAL but does not apply it, so its queries see old data. This text quotes default thresholds; the cluster's may differ. Find out whether a backup or another job paused replay on the node. When that has ended, run `SELECT pg_wal_replay_resume()` there. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: More than 16777216 bytes have been received but not replayed. Queries see old data, and a promotion would take longer. This text quotes default thresholds; the cluster's may differ. Run `SELECT pg_is_wal_replay_paused()` on the node, and look for long queries in pg_stat_activity, which delay replay. Then check its disk with `iostat -x 1 5`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchReplicaDataGap
         expr: quorumwatch:condition_firing:alerting{condition="replica-data-gap"}
         labels:

@@ -31,12 +31,6 @@ causes:
     remedy: >-
       Read the PostgreSQL log of {member}, which says why it cannot stream from {leader-name}. Check the PostgreSQL port, pg_hba.conf and the
       replication password. If the WAL that it needs has been removed, it must be rebuilt; see `patronictl reinit --help`.
-  replay-paused:
-    summary: WAL replay was paused on a replica.
-    when: [replay-paused]
-    explains: [replay-behind, progress]
-    remedy: >-
-      Find out whether a backup or another job paused replay on {member}. When that has ended, run `SELECT pg_wal_replay_resume()` there.
 
 remedies:
   wrong-url: Set the URL of {member} (now {url}) to Patroni's REST API, which listens on `restapi.listen` (usually port 8008).

@@ -40,7 +40,6 @@ signals:
     - &replayed {request: status, field: /xlog/replayed_location, zero-is-absent: true}
   # Not applied-index: while a transaction is open, the flushed WAL can end inside a record, which no replica can replay yet.
   replayed-position: [*replayed, {request: status, field: /xlog/location}]
-  unready: [{request: status, field: /xlog/paused, missing: 0}]
   replica: [{request: status, field: /role, equals: replica}]
   streaming: [*streaming]
   locked: [{request: status, field: /cluster_unlocked, equals: false, missing: 1}]
@@ -117,14 +116,8 @@ rules:
     summary: "{member} is slow to replay WAL"
     description: More than {threshold} bytes have been received but not replayed. Queries see old data, and a promotion would take longer.
     remedy: >-
-      Look for long queries in pg_stat_activity on {member}, which delay replay. Then check its disk with `iostat -x 1 5`.
-  replay-paused:
-    concern: raft
-    value: unready
-    above: 0
-    for: 10s
-    summary: "WAL replay is paused on {member}"
-    description: The replica receives WAL but does not apply it, so its queries see old data.
+      Run `SELECT pg_is_wal_replay_paused()` on {member}, and look for long queries in pg_stat_activity, which delay replay. Then check its
+      disk with `iostat -x 1 5`.
   failover-paused:
     concern: leader
     scope: leader

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 public final class Patroni implements SystemUnderTest {
 
     private static final String NOT_STREAMING = "replica-not-streaming";
-    private static final String REPLAY_PAUSED = "pause-replay";
     private static final String STORE_FROZEN = "freeze-dcs";
     private static final String PATRONI_FROZEN = "freeze-patroni";
     private static final String PATRONI_KILLED = "kill-patroni";
@@ -59,7 +58,6 @@ public final class Patroni implements SystemUnderTest {
                 Fault.of(ISOLATED_REPLICA, Target.FOLLOWER, on(Patroni::isolate)),
                 Fault.of(ISOLATED_PRIMARY, Target.LEADER, on(Patroni::isolate)),
                 Fault.of(NOT_STREAMING, Target.FOLLOWER, on(PatroniNodes::rejectReplication)),
-                Fault.of(REPLAY_PAUSED, Target.FOLLOWER, on(PatroniNodes::pauseReplay)),
                 Fault.of(
                         STORE_FROZEN,
                         Target.ALL,
@@ -106,7 +104,6 @@ public final class Patroni implements SystemUnderTest {
             case ISOLATED_PRIMARY, ISOLATED_REPLICA -> Set.of("network-partition", "dcs-unreachable");
             case PATRONI_KILLED -> Set.of("member-stopped");
             case NOT_STREAMING -> Set.of("replica-not-streaming");
-            case REPLAY_PAUSED -> Set.of("replay-paused");
             case STORE_FROZEN -> Set.of("dcs-unreachable");
             case PATRONI_FROZEN -> Set.of("member-frozen");
             default -> Scenarios.acceptedCauses(kind);

@@ -164,11 +164,6 @@ final class PatroniNodes implements Cluster {
         return () -> allow(primary, TRUST_ALL);
     }
 
-    Undo pauseReplay(Host replica) {
-        execute(replica, "SELECT true FROM pg_wal_replay_pause()");
-        return () -> execute(replica, "SELECT true FROM pg_wal_replay_resume()");
-    }
-
     private static void allow(Host primary, String rules) {
         Path unused = primary.write("data/pg_hba.conf", rules);
         execute(primary, "SELECT pg_reload_conf()");
