@@ -4,7 +4,9 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,9 @@ public final class Beginning {
 
     /** While leadership passes on, the old leader and the new one both say for a moment that they lead. */
     private static final Duration PASSES_ON = Duration.ofSeconds(2);
+
+    /** The members that have had a leader and responded ever since. Some systems omit their index whenever they have no leader. */
+    private final Set<String> hadLeader = new HashSet<>();
 
     private @Nullable Instant singleLeaderSince;
     private @Nullable Instant severalLeadSince;
@@ -43,9 +48,14 @@ public final class Beginning {
 
             told += Double.isNaN(leads) ? 0 : 1;
             somebodyAnswers |= member.answers();
+            if (!member.answers() || member.signal(Signal.IN_GROUP) == 0 || shows(member, MemberReading::restarted)) {
+                hadLeader.remove(member.name());
+            } else if (member.signal(Signal.HEARS_LEADER) == 1) {
+                hadLeader.add(member.name());
+            }
             nobodyLedYet &= member.gone()
                     || member.signal(Signal.IN_GROUP) == 0
-                    || shows(member, MemberReading::awaitsFirstLeader);
+                    || (shows(member, MemberReading::awaitsFirstLeader) && !hadLeader.contains(member.name()));
         }
         if (nobodyLedYet) {
             // Nobody is there, or nobody who is has had a leader yet: what comes is a start. Whoever cannot be seen may
