@@ -70,9 +70,10 @@ restart-advice:
 
 conditions:
   # Longer than a switchover. A failover takes up to ttl plus loop_wait.
-  leader-absent: {warning: 10s, page: 45s}
+  leader-absent: {warning: 10s, page: 45s, description: "No node runs as the primary, and no replica receives WAL."}
   leader-multiple: {warning: 3s, page: 5s, summary: "more than one node accepts writes"}
-  quorum-margin: {summary: "no replica could take over from the primary"}
+  quorum-lost: {summary: "no node is left to serve", description: "Every node is stopped, starting or unreachable."}
+  quorum-margin: {summary: "no replica could take over from the primary", description: "Only one node serves. Do not restart it."}
   member-lagging: {description: "A replica has received more than {raft-lag-entries} bytes of WAL less than the primary has written."}
   catch-up-stuck: {description: "A replica is more than {raft-lag-entries} bytes behind, and is not catching up."}
   # postgres-stopped is more specific.
