@@ -116,6 +116,8 @@ class EventBridgeVertxTest {
         WebLimits impatient = new WebLimits(Duration.ofSeconds(6), 4096, 8192, 64, 2, 1000, 64 * 1024);
         try (Site quick = Site.open(WebConfig.OPEN, impatient)) {
             RawSubscriber quiet = RawSubscriber.of(quick, Addresses.HEALTH);
+            // Subscribing may have skipped a ping.
+            quiet.pong();
             for (int ping = 0; ping < 4; ping++) {
                 quiet.awaitText("\u0089\u0000");
                 quiet.pong();
