@@ -1,7 +1,6 @@
 package io.quorumwatch.cli.inspect;
 
 import io.quorumwatch.cli.console.DecimalText;
-import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.profile.definition.PeerTable;
 import io.quorumwatch.profile.definition.Profile;
@@ -11,8 +10,6 @@ import io.quorumwatch.profile.reading.Peers;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.JsonResponse;
-import io.quorumwatch.source.scrape.Look;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,20 +53,6 @@ record ResponseReport(
     /** The text of members is shown without the secrets of their URL. */
     static ResponseReport of(
             Profile profile, Page metrics, Map<String, JsonResponse> responses, UnaryOperator<String> scrub) {
-        MemberConfig member =
-                new MemberConfig("member", profile.terms().defaultRole(), null, MemberConfig.Access.PLAIN, null);
-        Look scrape = new Look(
-                profile.name(),
-                member,
-                Instant.EPOCH,
-                Instant.EPOCH,
-                null,
-                null,
-                metrics,
-                false,
-                null,
-                null,
-                responses);
         PageIndex samples = PageIndex.of(profile.json().addTo(metrics, responses), null);
         String id = Stream.ofNullable(profile.identity())
                 .flatMap(rule -> rule.places().stream())
@@ -85,7 +68,7 @@ record ResponseReport(
                         .toList(),
                 id,
                 profile.json().peers(),
-                PeerRows.tables(profile, scrape).stream()
+                PeerRows.tables(profile, metrics, responses).stream()
                         .map(table ->
                                 table.stream().map(row -> scrubbed(row, scrub)).toList())
                         .toList());

@@ -3,6 +3,8 @@ package io.quorumwatch.profile.reading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.profile.definition.PeerTable;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.Look;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +18,10 @@ public final class PeerRows {
     private PeerRows() {}
 
     /** The rows of each table, in the profile's order and with canonical ids; empty for a table that the scrape lacks. */
-    public static List<List<PeerTable.Row>> tables(Profile profile, Look scrape) {
-        PageIndex metrics = PageIndex.of(scrape.page(), null);
+    public static List<List<PeerTable.Row>> tables(Profile profile, Page page, Map<String, JsonResponse> responses) {
+        PageIndex metrics = PageIndex.of(page, null);
         return profile.json().peers().stream()
-                .map(table -> Stream.ofNullable(table.rows().read(metrics::samples, scrape.responses()))
+                .map(table -> Stream.ofNullable(table.rows().read(metrics::samples, responses))
                         .flatMap(List::stream)
                         .map(row -> new PeerTable.Row(
                                 Peers.canonical(row.id()), row.voter(), row.healthy(), row.index(), row.address()))
@@ -30,7 +32,7 @@ public final class PeerRows {
     /** The addresses that the tables give for each id, unvalidated. */
     public static Map<String, List<String>> addresses(Profile profile, Look scrape) {
         Map<String, List<String>> addresses = new TreeMap<>();
-        for (List<PeerTable.Row> table : tables(profile, scrape)) {
+        for (List<PeerTable.Row> table : tables(profile, scrape.page(), scrape.responses())) {
             for (PeerTable.Row row : table) {
                 if (row.address() != null) {
                     addresses.computeIfAbsent(row.id(), id -> new ArrayList<>()).add(row.address());
@@ -42,7 +44,7 @@ public final class PeerRows {
 
     /** The members of the first table that has addresses. Unlike a follower's health values, its addresses are worth trying. */
     public static List<MemberStatus.Peer> addressed(Profile profile, Look scrape) {
-        return tables(profile, scrape).stream()
+        return tables(profile, scrape.page(), scrape.responses()).stream()
                 .filter(table -> table.stream().anyMatch(row -> row.address() != null))
                 .limit(1)
                 .flatMap(List::stream)
