@@ -50,12 +50,14 @@ class IncidentPromisesTest {
 
     private final Set<String> paging = new HashSet<>();
 
-    /** Set RECORDINGS to check another directory. */
+    /** Set RECORDINGS to check another directory, or the property {@code recordings} to a pattern that selects some. */
     static List<Path> recordings() throws IOException {
+        Pattern selected = Pattern.compile(System.getProperty("recordings", ""));
         try (Stream<Path> files =
                 Files.walk(Path.of(System.getenv().getOrDefault("RECORDINGS", "src/test/resources")))) {
             return files.filter(file -> file.getFileName().toString().startsWith("pages.jsonl"))
                     .map(Path::getParent)
+                    .filter(path -> selected.matcher(path.toString()).find())
                     .sorted()
                     .toList();
         }

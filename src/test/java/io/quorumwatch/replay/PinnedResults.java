@@ -21,7 +21,7 @@ import java.util.Map;
 
 /**
  * The firing conditions, incidents and health of one recording, compared with a golden file so that no change to them goes unnoticed. Set
- * UPDATE_DOCS to rewrite the files, and review their diff.
+ * UPDATE_GOLDEN to rewrite the files, and review their diff.
  */
 final class PinnedResults {
 
@@ -75,7 +75,7 @@ final class PinnedResults {
         List<String> sorted = lines.stream()
                 .sorted(Comparator.comparing(line -> line.substring(0, line.indexOf(": "))))
                 .toList();
-        if (System.getenv("UPDATE_DOCS") != null) {
+        if (System.getenv("UPDATE_GOLDEN") != null) {
             Files.createDirectories(golden.getParent());
             Files.write(golden, sorted);
         }
