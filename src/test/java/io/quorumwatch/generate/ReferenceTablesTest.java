@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,45 +44,76 @@ class ReferenceTablesTest {
     void conditionsAndLimitsAreCurrent() throws IOException {
         StringBuilder conditions = new StringBuilder();
         Map<String, StringBuilder> byConcern = new TreeMap<>();
-        StringBuilder limits = table("Condition", "Limit and default");
-        scope.byCondition().forEach((key, users) -> {
-            byConcern
-                    .computeIfAbsent(
-                            users.get(0).spec(key).concern().word(),
-                            unused -> table("Condition", "Meaning", "Profiles and severity"))
-                    .append(row(
-                            "`" + key + "`",
-                            RunbookPage.capitalised(RunbookPage.withCluster(
-                                    plainest(users).plan().text().summary(key, null), null)),
-                            perProfile(
-                                    users,
-                                    rules -> List.of(rules.severities(key)
-                                            + (rules.plan().availability(key) == Availability.NOT_READY
-                                                    ? ", **503**"
-                                                    : "")))));
-            String values = perProfile(
-                    users,
-                    rules -> rules.limits(key).entrySet().stream()
-                            .map(limit -> "`" + limit.getKey() + "` " + limit.getValue())
-                            .toList());
-            if (!values.isEmpty()) {
-                limits.append(row("`" + key + "`", values));
-            }
-        });
+        scope.byCondition()
+                .forEach((key, users) -> byConcern
+                        .computeIfAbsent(
+                                users.get(0).spec(key).concern().word(),
+                                unused -> table("Condition", "Meaning", "Profiles, severity and limits"))
+                        .append(row(
+                                "`" + key + "`",
+                                RunbookPage.capitalised(RunbookPage.withCluster(
+                                        plainest(users).plan().text().summary(key, null), null)),
+                                Stream.concat(severities(key, users), limits(key, users))
+                                        .collect(Collectors.joining("<br>")))));
         byConcern.forEach((concern, rows) -> conditions.append("\n## Concern: " + concern + "\n\n" + rows));
         assertCurrent("conditions.md", "conditions", conditions);
-        assertCurrent("conditions.md", "limits", limits);
+    }
+
+    private Stream<String> severities(String key, List<RuleSet> users) {
+        return RuleSet.variants(
+                        users,
+                        rules -> List.of(rules.severities(key)
+                                + (rules.plan().availability(key) == Availability.NOT_READY ? ", **503**" : "")))
+                .entrySet()
+                .stream()
+                .map(variant -> profiles(variant.getValue()) + ": " + variant.getKey());
+    }
+
+    /** Each limit as it is written under {@code thresholds}, with its profiles unless all users of the condition share it. */
+    private Stream<String> limits(String key, List<RuleSet> users) {
+        return RuleSet.variants(
+                        users,
+                        rules -> rules.limits(key).entrySet().stream()
+                                .map(limit -> "`" + limit.getKey().replaceAll(".*\\{(.*)}", "$1") + ": "
+                                        + limit.getValue() + "`")
+                                .toList())
+                .entrySet()
+                .stream()
+                .map(variant -> variant.getKey()
+                        + (variant.getValue().size() == users.size() ? "" : " (" + profiles(variant.getValue()) + ")"));
+    }
+
+    /** Names the profiles, or those that are left out if they are few. */
+    private String profiles(List<String> names) {
+        List<String> others = scope.profiles().stream()
+                .map(profile -> profile.name())
+                .filter(name -> !names.contains(name))
+                .toList();
+        if (others.isEmpty()) {
+            return "all profiles";
+        }
+        return others.size() <= 3 ? "all but " + String.join(", ", others) : String.join(", ", names);
     }
 
     @Test
     void causesAreCurrent() throws IOException {
-        StringBuilder table = table("Cause", "Meaning", "Profiles");
+        Map<List<String>, StringBuilder> byProfiles = new TreeMap<>(
+                Comparator.<List<String>>comparingInt(names -> -names.size()).thenComparing(List::toString));
         RunbookPage.byCause(scope)
-                .forEach((key, users) -> table.append(row(
-                        "`" + key + "`",
-                        RunbookPage.withCluster(RunbookPage.causeSummary(key, plainest(users)), null),
-                        users.stream().flatMap(rules -> rules.names().stream()).collect(Collectors.joining(", ")))));
-        assertCurrent("causes.md", "causes", table);
+                .forEach((key, users) -> byProfiles
+                        .computeIfAbsent(
+                                users.stream()
+                                        .filter(rules -> !rules.isAgent())
+                                        .flatMap(rules -> rules.names().stream())
+                                        .toList(),
+                                unused -> table("Cause", "Meaning"))
+                        .append(row(
+                                "`" + key + "`",
+                                RunbookPage.withCluster(RunbookPage.causeSummary(key, plainest(users)), null))));
+        StringBuilder causes = new StringBuilder();
+        byProfiles.forEach((names, rows) ->
+                causes.append("\n## In " + (names.isEmpty() ? "the agent" : profiles(names)) + "\n\n" + rows));
+        assertCurrent("causes.md", "causes", causes);
     }
 
     /** The profile whose terms are closest to those of the manual. */
@@ -98,18 +129,13 @@ class ReferenceTablesTest {
         JsonNode api = new ObjectMapper()
                 .valueToTree(new Yaml()
                         .load(Files.readString(Path.of("src/main/resources/io/quorumwatch/web/openapi.yaml"))));
-        StringBuilder table = table("Endpoint", "Purpose", "Status codes");
+        StringBuilder table = table("Endpoint", "Purpose");
         for (var path : api.path("paths").properties()) {
             for (var method : path.getValue().properties()) {
                 JsonNode operation = method.getValue();
                 table.append(row(
                         "`" + method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey() + "`",
-                        operation.path("summary").asText(),
-                        String.join(
-                                ", ",
-                                operation.path("responses").properties().stream()
-                                        .map(Map.Entry::getKey)
-                                        .toList())));
+                        operation.path("summary").asText()));
             }
         }
         assertCurrent("http-api.md", "endpoints", table);
@@ -226,12 +252,6 @@ class ReferenceTablesTest {
                         .map(String::strip)
                         .collect(Collectors.toCollection(ArrayList::new)))
                 .toList();
-    }
-
-    private static String perProfile(List<RuleSet> users, Function<RuleSet, List<String>> texts) {
-        return RuleSet.variants(users, texts).entrySet().stream()
-                .map(variant -> String.join(", ", variant.getValue()) + ": " + variant.getKey())
-                .collect(Collectors.joining("<br>"));
     }
 
     private static StringBuilder table(String... headings) {
