@@ -17,6 +17,7 @@ import io.vertx.core.VertxOptions;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -72,13 +73,18 @@ class HttpOutputVertxTest {
         "/api/v1/blind-spots, api_v1_blind-spots"
     })
     void keepsJsonFieldsAndTheirTypes(String path, String fixture) throws Exception {
-        JsonNode released =
-                JSON.readTree(Released.file("http/" + fixture + ".json").toFile());
+        Set<String> released = new TreeSet<>();
+        for (String directory : List.of("http/", "8b6ed980/http/")) {
+            released.addAll(fields(
+                    "",
+                    JSON.readTree(Released.file(directory + fixture + ".json").toFile())));
+        }
 
         Eventually.passes(path + " has the released fields", Waiting.LIMIT, () -> {
-            Set<String> missing = fields("", released);
+            Set<String> missing = new TreeSet<>(released);
             // These depend on the load of the machine and on how long the static mock has been running.
             missing.removeIf(field -> field.matches("\\.components\\.(agent|committee)/\\w+\\.(reason|details).*"));
+            missing.removeIf(field -> field.contains(".impact.members.server-1"));
             missing.removeAll(fields("", JSON.readTree(http.get(path).body())));
             assertThat(missing).isEmpty();
         });

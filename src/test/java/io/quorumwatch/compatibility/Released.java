@@ -10,7 +10,7 @@ import io.quorumwatch.profile.Profiles;
 import java.nio.file.Path;
 
 /**
- * Fixtures produced by the release (commit be29dc5). Never regenerate them with newer code.
+ * Fixtures produced by the releases: be29dc5, unless the path names another commit. Never regenerate them with newer code.
  *
  * <p>{@code api.jar} holds the public types of the root, bus, config, catalogue, time, judge and profile packages,
  * {@code VertxMetrics}, and every type in their signatures. The journal, recording, series and HTTP responses come from

@@ -85,6 +85,25 @@ class DeliveryFileTest {
     }
 
     @Test
+    void theAlertsOfTheReleaseReturnToTheirReceiversInAnyOrder() throws IOException {
+        Files.copy(Path.of("src/test/resources/released/8b6ed980/deliveries.jsonl"), path());
+        String server = "http://127.0.0.1:22000/";
+        List<ReceiverConfig> configs = List.of(
+                ReceiverConfig.of(Kind.PAGERDUTY, server + "v2/enqueue", new Secret.Inline("b".repeat(32))),
+                ReceiverConfig.of(Kind.PAGERDUTY, server + "v2/enqueue", new Secret.Inline("a".repeat(32))),
+                ReceiverConfig.of(Kind.WEBHOOK, server + "hook", null),
+                ReceiverConfig.of(Kind.SLACK, server + "slack", null));
+
+        assertThat(ReceiverNames.assign(
+                        reopen(new DeliveryFile(directory)).alerts(),
+                        ReceiverNames.of(ReceiverConfig.settings(configs, null)).keySet()))
+                .hasSize(4)
+                .allSatisfy((receiver, alerts) -> assertThat(alerts)
+                        .extracting(each -> each.source() + " " + each.alert().cluster() + " " + each.opened())
+                        .containsExactly(receiver.source() + " kv true"));
+    }
+
+    @Test
     void isRewrittenWhenMostLinesAreOutdated() throws IOException {
         DeliveryFile file = opened();
         put(file, alert("kv", 1));

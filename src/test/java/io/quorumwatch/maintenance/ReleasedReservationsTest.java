@@ -1,0 +1,24 @@
+package io.quorumwatch.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class ReleasedReservationsTest {
+
+    @Test
+    void readsTheFileOfTheRelease() throws IOException {
+        WindowCodec.Decoded stored =
+                new WindowFile(Path.of("src/test/resources/released/8b6ed980"), "reservations").read();
+
+        assertThat(stored.damaged()).isFalse();
+        assertThat(stored.set().windows().values())
+                .extracting(Window::toReservation)
+                .singleElement()
+                .extracting("cluster", "member", "holder", "until")
+                .containsExactly("lab", "m1", "job-a", Instant.parse("2026-12-26T11:48:40Z"));
+    }
+}
