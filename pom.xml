@@ -41,6 +41,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <headlong.version>13.3.1</headlong.version>
+    <smithy.version>1.74.1</smithy.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -177,6 +178,11 @@
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.smithy</groupId>
+      <artifactId>smithy-jmespath</artifactId>
+      <version>${smithy.version}</version>
     </dependency>
     <!-- For its Keccak hash alone, which the JDK has not. -->
     <dependency>

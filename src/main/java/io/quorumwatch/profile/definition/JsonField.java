@@ -1,6 +1,5 @@
 package io.quorumwatch.profile.definition;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.bus.Word;
 import java.math.BigDecimal;
@@ -10,11 +9,13 @@ import java.util.Locale;
 /**
  * Turns one field of a JSON document into a number.
  *
+ * @param scale the factor for a number, applied before {@link Test#ABOVE} and {@link Test#BELOW}
  * @param constants what {@link Test#EQUALS} and {@link Test#NOT_EQUALS} compare with
  * @param threshold what {@link Test#ABOVE} and {@link Test#BELOW} compare with
  * @param missing the value if the field is missing or null; {@code NaN} for none
  */
-public record JsonField(JsonPointer pointer, Test test, List<String> constants, double threshold, double missing) {
+public record JsonField(
+        JsonSelector selector, double scale, Test test, List<String> constants, double threshold, double missing) {
 
     /** Every test but {@link #VALUE} gives 1 or 0. */
     public enum Test implements Word {
@@ -36,19 +37,19 @@ public record JsonField(JsonPointer pointer, Test test, List<String> constants, 
     }
 
     /** {@code NaN} if there is no value. */
-    public double read(JsonNode document) {
-        JsonNode node = document.at(pointer);
+    double read(JsonNode document, QueryRuntime runtime) {
+        JsonNode node = runtime.read(selector, document);
         if (node.isMissingNode() || node.isNull()) {
             return test == Test.PRESENT ? 0 : missing;
         }
         return switch (test) {
-            case VALUE -> JsonValues.number(node);
+            case VALUE -> JsonValues.number(node) * scale;
             case PRESENT ->
                 (node.isContainerNode() ? node.isEmpty() : node.asText().isEmpty()) ? 0 : 1;
             case EQUALS -> matches(node) ? 1 : 0;
             case NOT_EQUALS -> matches(node) ? 0 : 1;
             case ABOVE, BELOW -> {
-                double number = JsonValues.number(node);
+                double number = JsonValues.number(node) * scale;
                 yield Double.isNaN(number)
                         ? number
                         : (test == Test.ABOVE ? number > threshold : number < threshold) ? 1 : 0;
@@ -68,12 +69,13 @@ public record JsonField(JsonPointer pointer, Test test, List<String> constants, 
 
     /** The test in the words of a profile, with a leading space; empty for a plain value. Different tests have different descriptions. */
     String describeTest() {
-        String text = switch (test) {
-            case VALUE -> "";
-            case PRESENT -> " present";
-            case EQUALS, NOT_EQUALS -> " " + test.word() + " " + constants;
-            case ABOVE, BELOW -> " " + test.word() + " " + plain(threshold);
-        };
+        String text = (scale == 1 ? "" : " times " + plain(scale))
+                + switch (test) {
+                    case VALUE -> "";
+                    case PRESENT -> " present";
+                    case EQUALS, NOT_EQUALS -> " " + test.word() + " " + constants;
+                    case ABOVE, BELOW -> " " + test.word() + " " + plain(threshold);
+                };
         return Double.isNaN(missing) ? text : text + " (missing: " + plain(missing) + ")";
     }
 

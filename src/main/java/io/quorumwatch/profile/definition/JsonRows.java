@@ -1,6 +1,5 @@
 package io.quorumwatch.profile.definition;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.JsonResponse;
@@ -8,10 +7,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import software.amazon.smithy.jmespath.JmespathException;
 
 /**
  * The rows of a peers table in a JSON list or map. A null column is not in the table.
@@ -21,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record JsonRows(
         String request,
-        JsonPointer list,
-        @Nullable JsonPointer id,
+        JsonSelector list,
+        @Nullable JsonSelector id,
         @Nullable JsonField voter,
         @Nullable JsonField healthy,
         @Nullable JsonField index,
-        @Nullable JsonPointer address)
+        @Nullable JsonSelector address)
         implements PeerTable.Rows {
 
     @Override
@@ -37,39 +35,37 @@ public record JsonRows(
     @Override
     public @Nullable List<PeerTable.Row> read(
             Function<String, List<Sample>> metrics, Map<String, JsonResponse> responses) {
-        JsonResponse response = responses.get(request);
+        return read(responses.get(request), new QueryRuntime(responses));
+    }
+
+    /** Null if the request or a query failed: part of a member list would give a wrong quorum. */
+    @Nullable
+    List<PeerTable.Row> read(@Nullable JsonResponse response, QueryRuntime runtime) {
         if (response == null || response.json().isMissingNode()) {
             return null;
         }
-        JsonNode table = response.json().at(list);
+        try {
+            return rows(list.select(response.json(), runtime), runtime);
+        } catch (JmespathException unknown) {
+            return null;
+        }
+    }
+
+    private List<PeerTable.Row> rows(JsonNode table, QueryRuntime runtime) {
         Iterator<String> keys = table.fieldNames();
         List<PeerTable.Row> rows = new ArrayList<>();
         for (JsonNode row : table) {
             String key = keys.hasNext() ? keys.next() : null;
-            String name = id == null ? JsonValues.text(key) : JsonValues.text(row.at(id));
+            String name = id == null ? JsonValues.text(key) : JsonValues.text(runtime.read(id, row));
             if (name != null && rows.size() < PeerTable.MAX_ROWS) {
                 rows.add(new PeerTable.Row(
                         name,
-                        voter == null ? 1 : voter.read(row),
-                        healthy == null ? Double.NaN : healthy.read(row),
-                        index == null ? Double.NaN : index.read(row),
-                        address == null ? null : JsonValues.text(row.at(address))));
+                        voter == null ? 1 : voter.read(row, runtime),
+                        healthy == null ? Double.NaN : healthy.read(row, runtime),
+                        index == null ? Double.NaN : index.read(row, runtime),
+                        address == null ? null : JsonValues.text(runtime.read(address, row))));
             }
         }
         return rows;
-    }
-
-    /** The nodes that {@link #read} reads. */
-    List<JsonNode> cells(JsonNode document) {
-        List<JsonPointer> columns = Stream.concat(
-                        Stream.of(id, address).filter(Objects::nonNull),
-                        Stream.of(voter, healthy, index)
-                                .filter(Objects::nonNull)
-                                .map(JsonField::pointer))
-                .toList();
-        return document.at(list)
-                .valueStream()
-                .flatMap(row -> columns.stream().map(row::at))
-                .toList();
     }
 }

@@ -18,7 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import software.amazon.smithy.jmespath.JmespathException;
 
 /**
  * The JSON requests of a profile, and what it reads from their responses.
@@ -41,13 +43,23 @@ public record JsonSources(RequestPlan plan, Map<String, JsonSource> sources, Lis
             return metrics;
         }
         List<Sample> samples = new ArrayList<>(metrics.samples());
+        samples.addAll(samples(responses, node -> {}));
+        return new Page(samples, metrics.lines(), metrics.bytes(), metrics.malformed());
+    }
+
+    private List<Sample> samples(Map<String, JsonResponse> responses, Consumer<JsonNode> onRead) {
+        List<Sample> samples = new ArrayList<>();
         sources.forEach((name, source) -> {
-            Sample sample = source.read(name, responses.get(source.request()));
-            if (sample != null) {
-                samples.add(sample);
+            try {
+                Sample sample = source.read(name, responses.get(source.request()), new QueryRuntime(responses, onRead));
+                if (sample != null) {
+                    samples.add(sample);
+                }
+            } catch (JmespathException unknown) {
+                // The signal has no value, not even its default for a missing field.
             }
         });
-        return new Page(samples, metrics.lines(), metrics.bytes(), metrics.malformed());
+        return samples;
     }
 
     /** The request of every scrape whose fields are read, but whose response is not JSON; null if there is none. */
@@ -73,21 +85,16 @@ public record JsonSources(RequestPlan plan, Map<String, JsonSource> sources, Lis
 
     /** The responses with all text emptied that the profile does not read. Status endpoints often include the server's configuration. */
     public Map<String, JsonResponse> withoutUnreadText(Map<String, JsonResponse> responses) {
+        Set<JsonNode> read = Collections.newSetFromMap(new IdentityHashMap<>());
+        var unusedSamples = samples(responses, read::add);
+        for (PeerTable table : peers) {
+            if (table.rows() instanceof JsonRows rows) {
+                var unusedRows = rows.read(responses.get(rows.request()), new QueryRuntime(responses, read::add));
+            }
+        }
         Map<String, JsonResponse> result = new HashMap<>();
-        responses.forEach((request, response) -> {
-            Set<JsonNode> read = Collections.newSetFromMap(new IdentityHashMap<>());
-            for (JsonSource source : sources.values()) {
-                if (source.request().equals(request) && !source.ofStatus()) {
-                    read.add(response.json().at(source.field().pointer()));
-                }
-            }
-            for (PeerTable table : peers) {
-                if (table.rows() instanceof JsonRows rows && rows.request().equals(request)) {
-                    read.addAll(rows.cells(response.json()));
-                }
-            }
-            result.put(request, new JsonResponse(response.status(), copy(response.json(), read), response.failure()));
-        });
+        responses.forEach((request, response) -> result.put(
+                request, new JsonResponse(response.status(), copy(response.json(), read), response.failure())));
         return result;
     }
 

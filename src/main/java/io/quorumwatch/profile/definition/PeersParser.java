@@ -1,6 +1,5 @@
 package io.quorumwatch.profile.definition;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,15 +40,15 @@ final class PeersParser {
                 "only-when-leading",
                 "refreshed-every",
                 "expires-after");
-        JsonField healthy = column(table.get("healthy"));
+        JsonField healthy = column(table.get("healthy"), requests);
         JsonRows rows = new JsonRows(
                 requests.requestOf(table),
-                table.has("list") ? RequestParser.pointer(table.get("list")) : JsonPointer.empty(),
-                table.has("id") ? RequestParser.pointer(table.get("id")) : null,
-                allVote(table) ? null : column(table.get("voter")),
+                table.has("list") ? selector(table.get("list"), requests) : JsonSelector.WHOLE,
+                table.has("id") ? selector(table.get("id"), requests) : null,
+                allVote(table) ? null : column(table.get("voter"), requests),
                 healthy,
-                column(table.get("index")),
-                table.has("address") ? RequestParser.pointer(table.get("address")) : null);
+                column(table.get("index"), requests),
+                table.has("address") ? selector(table.get("address"), requests) : null);
         return table(table, rows, healthy == null ? Double.NaN : healthy.missing(), requests);
     }
 
@@ -73,10 +72,17 @@ final class PeersParser {
         return column.isAbsent() ? null : Sources.metric(column);
     }
 
-    private static @Nullable JsonField column(ProfileNode column) {
-        if (column.isMap()) {
-            column.allowOnly("field", "how", "equals", "not-equals", "above", "below", "missing");
+    private static JsonSelector selector(ProfileNode node, RequestParser requests) {
+        if (node.isMap()) {
+            node.allowOnly("field", "query");
         }
-        return column.isAbsent() ? null : RequestParser.field(column);
+        return requests.selector(node);
+    }
+
+    private static @Nullable JsonField column(ProfileNode column, RequestParser requests) {
+        if (column.isMap()) {
+            column.allowOnly("field", "query", "scale", "how", "equals", "not-equals", "above", "below", "missing");
+        }
+        return column.isAbsent() ? null : requests.field(column);
     }
 }

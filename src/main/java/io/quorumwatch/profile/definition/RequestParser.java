@@ -1,6 +1,5 @@
 package io.quorumwatch.profile.definition;
 
-import com.fasterxml.jackson.core.JsonPointer;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.JsonResponse;
@@ -116,13 +115,15 @@ final class RequestParser {
 
     /** Registers the number that an entry selects, and returns the name of its sample. */
     String number(ProfileNode entry) {
-        return register(new JsonSource(requestOf(entry), !entry.has("field"), field(entry), false));
+        return register(
+                new JsonSource(requestOf(entry), !entry.has("field") && !entry.has("query"), field(entry), false));
     }
 
     /** Registers the id that an entry selects, and returns the name of its sample. */
     String id(ProfileNode entry) {
-        entry.allowOnly("request", "field");
-        return register(new JsonSource(requestOf(entry), false, field(entry.get("field")), true));
+        entry.allowOnly("request", "field", "query");
+        return register(
+                new JsonSource(requestOf(entry), false, field(entry.has("query") ? entry : entry.get("field")), true));
     }
 
     private String register(JsonSource source) {
@@ -130,10 +131,10 @@ final class RequestParser {
         return source.name();
     }
 
-    /** Parses a pointer, or a mapping with a {@code field} and a test. The caller checks its keys. */
-    static JsonField field(ProfileNode entry) {
+    /** Parses a pointer, or a mapping with a {@code field} or {@code query} and a test. The caller checks its keys. */
+    JsonField field(ProfileNode entry) {
         if (!entry.isMap()) {
-            return new JsonField(pointer(entry), JsonField.Test.VALUE, List.of(), 0, Double.NaN);
+            return new JsonField(selector(entry), 1, JsonField.Test.VALUE, List.of(), 0, Double.NaN);
         }
         List<JsonField.Test> tests = new ArrayList<>(COMPARISONS.stream()
                 .filter(test -> entry.keys().contains(test.word()))
@@ -147,7 +148,8 @@ final class RequestParser {
         JsonField.Test test = tests.isEmpty() ? JsonField.Test.VALUE : tests.get(0);
         ProfileNode operand = entry.get(test.word());
         return new JsonField(
-                entry.has("field") ? pointer(entry.get("field")) : JsonPointer.empty(),
+                selector(entry),
+                entry.has("scale") ? entry.get("scale").number() : 1,
                 test,
                 test == JsonField.Test.EQUALS || test == JsonField.Test.NOT_EQUALS
                         ? operand.nonEmpty().items().stream()
@@ -158,10 +160,17 @@ final class RequestParser {
                 entry.has("missing") ? entry.get("missing").number() : Double.NaN);
     }
 
-    static JsonPointer pointer(ProfileNode node) {
-        if (!node.textOrEmpty().matches("(/[^/\\p{Cntrl}]*)*")) {
-            throw node.invalid("a JSON Pointer such as /stats/raft/state");
+    /** Parses a pointer, or the {@code field} or {@code query} of a mapping. */
+    JsonSelector selector(ProfileNode entry) {
+        if (!entry.isMap()) {
+            return JsonSelector.Pointer.parse(entry);
         }
-        return JsonPointer.compile(node.textOrEmpty());
+        if (entry.has("field") && entry.has("query")) {
+            throw entry.invalid("both field and query", "one of them");
+        }
+        if (entry.has("query")) {
+            return JsonSelector.Query.parse(entry.get("query"), requests.keySet());
+        }
+        return entry.has("field") ? JsonSelector.Pointer.parse(entry.get("field")) : JsonSelector.WHOLE;
     }
 }

@@ -62,6 +62,8 @@ final class Sources {
         entry.allowOnly(
                 "request",
                 "field",
+                "query",
+                "scale",
                 "how",
                 "equals",
                 "not-equals",
@@ -196,7 +198,7 @@ final class Sources {
         if (!entry.isMap()) {
             return metric(entry);
         }
-        entry.allowOnly("request", "field");
+        entry.allowOnly("request", "field", "query", "scale");
         return requests.number(entry);
     }
 

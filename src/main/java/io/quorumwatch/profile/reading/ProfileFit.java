@@ -4,7 +4,6 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.profile.definition.IdentityRule;
 import io.quorumwatch.profile.definition.JsonSource;
 import io.quorumwatch.profile.definition.Profile;
-import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.Look;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -29,9 +28,7 @@ public final class ProfileFit {
             if (source == null) {
                 return !metrics.samples(name).isEmpty();
             }
-            JsonResponse response = scrape.responses().get(source.request());
-            return response != null
-                    && !response.json().at(source.field().pointer()).isMissingNode();
+            return source.findsField(scrape.responses());
         });
     }
 
@@ -58,9 +55,7 @@ public final class ProfileFit {
     private static List<String> specific(Profile profile, Stream<String> names) {
         return names.filter(name -> {
                     JsonSource source = profile.json().sources().get(name);
-                    return source == null
-                            ? !COMMON_METRIC.matcher(name).matches()
-                            : !source.ofStatus() && !source.field().pointer().matches();
+                    return source == null ? !COMMON_METRIC.matcher(name).matches() : source.readsField();
                 })
                 .toList();
     }
