@@ -123,7 +123,15 @@ public enum Signal implements Word {
     /** 1 while the member defragments its database and serves no requests. */
     DEFRAGMENTING,
     /** Estimate of how many more client connections the member accepts. */
-    CONNECTION_HEADROOM;
+    CONNECTION_HEADROOM,
+    /** 0 if the member is not eligible to take over as the leader. */
+    CAN_LEAD,
+    /** How many followers must confirm a commit, where a setting decides that. */
+    CONFIRMATIONS_NEEDED,
+    /** 0 if the member's confirmations do not count towards a commit. */
+    CAN_CONFIRM,
+    /** The leader's own count of its connected voting followers. */
+    FOLLOWERS;
 
     private static final Map<String, Signal> BY_NAME =
             Arrays.stream(values()).collect(Collectors.toMap(Signal::word, each -> each));

@@ -1,7 +1,9 @@
 package io.quorumwatch.catalogue;
 
+import io.quorumwatch.bus.Signal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +14,22 @@ import org.jspecify.annotations.Nullable;
  * The {@code restart-advice} section of a profile, added to those of the profiles that it extends.
  *
  * @param ignored conditions that never block a restart
+ * @param settings the name of the setting behind each signal that an approval must not do without
  */
-public record RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Repair> repairs, List<Warning> warnings) {
+public record RestartPolicy(
+        Set<String> ignored,
+        List<Refusal> refusals,
+        List<Repair> repairs,
+        List<Warning> warnings,
+        Map<Signal, String> settings) {
+
+    private static final List<Signal> SETTINGS =
+            List.of(Signal.CAN_LEAD, Signal.CONFIRMATIONS_NEEDED, Signal.CAN_CONFIRM, Signal.FOLLOWERS);
+
+    /** A policy without settings. */
+    public RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Repair> repairs, List<Warning> warnings) {
+        this(ignored, refusals, repairs, warnings, Map.of());
+    }
 
     /** A policy without warnings. */
     public RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Repair> repairs) {
@@ -76,9 +92,20 @@ public record RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Re
         List<Refusal> refusals = new ArrayList<>();
         List<Repair> repairs = new ArrayList<>();
         List<Warning> warnings = new ArrayList<>();
+        Map<Signal, String> settings = new EnumMap<>(Signal.class);
         for (ProfileNode file : catalogue.runbook()) {
             ProfileNode section = file.get("restart-advice");
-            section.allowOnly("ignore", "refuse", "repair", "warn");
+            section.allowOnly("ignore", "refuse", "repair", "warn", "settings");
+            ProfileNode named = section.get("settings");
+            named.allowOnly(SETTINGS.stream().map(Signal::word).toArray(String[]::new));
+            for (Signal signal : SETTINGS) {
+                if (named.has(signal.word())) {
+                    if (!catalogue.hasSignal(signal.word())) {
+                        throw named.invalid(signal.word(), "signals of this profile");
+                    }
+                    settings.put(signal, named.get(signal.word()).text());
+                }
+            }
             ignored.addAll(conditions(section.get("ignore"), catalogue));
             for (ProfileNode item : section.get("refuse").items()) {
                 item.allowOnly("signal", "above", "of", "only-with-leader", "message");
@@ -108,7 +135,11 @@ public record RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Re
             }
         }
         return new RestartPolicy(
-                Set.copyOf(ignored), List.copyOf(refusals), List.copyOf(repairs), List.copyOf(warnings));
+                Set.copyOf(ignored),
+                List.copyOf(refusals),
+                List.copyOf(repairs),
+                List.copyOf(warnings),
+                Map.copyOf(settings));
     }
 
     private static Threshold threshold(ProfileNode node, Catalogue catalogue) {

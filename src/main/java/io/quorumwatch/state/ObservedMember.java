@@ -28,6 +28,9 @@ public final class ObservedMember {
             Signal.COMMITTEE_SIZE,
             Signal.LEARNER,
             Signal.ELECTOR,
+            Signal.CAN_LEAD,
+            Signal.CONFIRMATIONS_NEEDED,
+            Signal.CAN_CONFIRM,
             Signal.CHANGES_LEAD);
 
     private final MemberConfig config;

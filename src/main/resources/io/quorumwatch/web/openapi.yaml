@@ -1048,7 +1048,7 @@ components:
         reason:
           enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated,
                  ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member, reserved,
-                 unstable, already-failing]
+                 unstable, already-failing, no-successor, needed-to-commit, setting-unknown, may-be-running]
         message: {type: string, description: "The reason in plain language, followed by the warnings."}
         reservation:
           type: object

@@ -11,6 +11,9 @@ import java.util.Map;
 /**
  * Whether a member can be restarted now, and why. Missing evidence counts against a restart.
  *
+ * <p>The promise: a voter is approved only if the cluster's own counts agree that it is not running, or if the members that remain form a
+ * quorum with an eligible leader and the followers that it needs to commit. Only a repair that the profile declares is exempt.
+ *
  * @param voters the number of voters, including those that are not configured
  * @param majority how many of them a quorum needs
  * @param remaining how many voters are known to serve and to stay connected to each other during the restart
@@ -52,7 +55,11 @@ public record RestartAdvice(
         REPAIRS_MEMBER(true),
         RESERVED(false),
         UNSTABLE(false),
-        ALREADY_FAILING(true);
+        ALREADY_FAILING(true),
+        NO_SUCCESSOR(false),
+        NEEDED_TO_COMMIT(false),
+        SETTING_UNKNOWN(false),
+        MAY_BE_RUNNING(false);
 
         private final boolean safe;
 

@@ -65,6 +65,7 @@ final class RestartCheck {
                 .or(() -> refuse(Reason.STALE, voters(voter -> isStale(voter, notBefore))))
                 .or(this::checkProfile)
                 .or(this::checkRepair)
+                .or(this::checkSuccession)
                 .or(this::checkFailing)
                 .or(this::checkCluster)
                 .or(this::checkQuorum)
@@ -80,8 +81,15 @@ final class RestartCheck {
         }
         List<String> unreliable = unreliablePeers();
         return switch (advice.reason()) {
-            case PROFILE_CONSTRAINT, CERTIFICATE_EXPIRED, AMBIGUOUS_ADDRESS, MEMBERSHIP_UNKNOWN ->
-                advice.explanation() + " Deal with that first.";
+            case PROFILE_CONSTRAINT,
+                    CERTIFICATE_EXPIRED,
+                    AMBIGUOUS_ADDRESS,
+                    MEMBERSHIP_UNKNOWN,
+                    NO_SUCCESSOR,
+                    NEEDED_TO_COMMIT,
+                    SETTING_UNKNOWN -> advice.explanation() + " Deal with that first.";
+            case MAY_BE_RUNNING ->
+                "The cluster may still count on it. First check its process; if it is stopped, starting it is safe.";
             default -> {
                 if (!unreliable.isEmpty() && quorum.mayVote(target)) {
                     yield "Other voters are not serving reliably, so the majority may depend on it. Restore them first, unless the whole"
@@ -122,6 +130,9 @@ final class RestartCheck {
     }
 
     private Optional<RestartAdvice> checkDown(Instant notBefore) {
+        if (quorum.doubtThatTargetIsDown() != null) {
+            return refuse(Reason.MAY_BE_RUNNING, List.of(target.name()));
+        }
         if (!quorum.targetIsDown() || isStale(target, notBefore)) {
             return Optional.empty();
         }
@@ -139,6 +150,15 @@ final class RestartCheck {
                         state.plan()
                                 .text()
                                 .render(refusal.message(), matching(refusal).get(0))));
+    }
+
+    private Optional<RestartAdvice> checkSuccession() {
+        return Optional.ofNullable(state.soleLeader(now))
+                .flatMap(new RestartSuccession(state, target, quorum.serving(), policy.settings())::check)
+                .map(obstacle -> advice(
+                        obstacle.reason(),
+                        names(obstacle.members(), member -> true),
+                        state.plan().text().render(obstacle.explanation(), target.name())));
     }
 
     private List<String> warnings() {

@@ -91,6 +91,9 @@ final class RestartConditions {
         Set<String> ignored = RestartPolicy.of(plan.catalogue()).ignored();
         return verdicts.stream()
                 .filter(filter.and(tolerated.negate()))
+                // RestartSuccession decides which members such a cluster cannot do without.
+                .filter(verdict -> !(Condition.QUORUM_MARGIN.isOf(verdict)
+                        && verdict.evidence().containsKey("limited_by")))
                 .map(Verdict::condition)
                 .filter(key -> !ignored.contains(key))
                 .distinct()

@@ -3,6 +3,7 @@ package io.quorumwatch.health.restart;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
@@ -97,6 +98,42 @@ final class RestartQuorum {
         // If committee-size is lower than the number of apparent voters, some of them are learners.
         int hiddenLearners = Math.max(0, voters().size() - membership.votes());
         return (int) Math.max(0, connected - hiddenLearners);
+    }
+
+    /**
+     * Why a voter whose port is closed may still run, as a template; null if nothing suggests that. Without a mesh, links are derived from
+     * the agent's own scrapes and cannot confirm them, so the responding members must account for the leader and all its followers.
+     */
+    @Nullable
+    String doubtThatTargetIsDown() {
+        if (state.plan().catalogue().topology() == Topology.MESH || !target.stopped() || !mayVote(target)) {
+            return null;
+        }
+        List<ObservedMember> leaders = replicas.stream()
+                .filter(member -> member.current(Signal.LEADS) > 0)
+                .toList();
+        List<ObservedMember> following = replicas.stream()
+                .filter(member -> member.current(Signal.HEARS_LEADER) > 0 && !leaders.contains(member))
+                .toList();
+        if (leaders.isEmpty()) {
+            return following.isEmpty() ? null : "{term:followers} report a {term:leader} that the agent does not see";
+        }
+        long seen = following.stream().filter(this::mayVote).count();
+        String setting = RestartPolicy.of(state.plan().catalogue()).settings().get(Signal.FOLLOWERS);
+        for (ObservedMember leader : leaders) {
+            double counted = leader.current(Signal.FOLLOWERS);
+            if (counted > seen) {
+                return "the {term:leader} counts more {term:followers} (" + (long) counted + ") than the agent sees ("
+                        + seen + ")";
+            }
+            if (Double.isNaN(counted) && setting != null) {
+                return "cannot read " + setting;
+            }
+            if (Double.isNaN(counted) && seen + 1 < majority()) {
+                return "the {term:leader} is still in office, which takes more {term:followers} than the agent sees";
+            }
+        }
+        return null;
     }
 
     /** Whether the target is certainly not running. A refused connection alone may just mean a wrong or closed metrics port. */

@@ -69,7 +69,12 @@ final class RestartText {
             case CERTIFICATE_EXPIRED ->
                 "The TLS certificate of " + names + " has expired, so a restarted member may be unable to rejoin.";
             case REPAIRS_MEMBER -> target.name() + " is not healthy and needs a restart to recover.";
-            case PROFILE_CONSTRAINT, RESERVED -> throw new IllegalArgumentException(reason + " brings its own text");
+            case MAY_BE_RUNNING ->
+                target.name() + " refuses the agent's connections, but may be running: "
+                        + render(Objects.requireNonNull(quorum.doubtThatTargetIsDown()))
+                        + ". Check its process and its monitoring port. If it is stopped, starting it is safe.";
+            case PROFILE_CONSTRAINT, RESERVED, NO_SUCCESSOR, NEEDED_TO_COMMIT, SETTING_UNKNOWN ->
+                throw new IllegalArgumentException(reason + " brings its own text");
         };
     }
 

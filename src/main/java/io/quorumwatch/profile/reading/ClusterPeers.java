@@ -48,7 +48,7 @@ final class ClusterPeers {
         this.names = names;
         Topology topology = profile.catalogue().topology();
         pollEvery = cluster.pollEvery();
-        links = new LeaderLinks(members, this::idOf, topology, ClusterTerms.of(cluster, 0));
+        links = new LeaderLinks(members, this::idOf, topology, ClusterTerms.of(cluster, 0), maxAge);
         claims = new LeaderClaims(topology != Topology.EXTERNAL);
         lag = new ProvenLag(maxAge.plus(pollEvery.multipliedBy(6)).plus(cluster.scrapeTimeout()));
     }
@@ -110,6 +110,9 @@ final class ClusterPeers {
         Instant now = scrape.answeredAt();
         if (profile.catalogue().topology() == Topology.EXTERNAL && followsFormerLeader(name, signals.build())) {
             signals.set(Signal.HEARS_LEADER, 0);
+        }
+        if (profile.catalogue().topology() != Topology.MESH && Double.isNaN(signals.get(Signal.FOLLOWERS))) {
+            signals.set(Signal.FOLLOWERS, signals.get(Signal.BONDS));
         }
         member.scraped(signals.build(), now);
         member.report = PeerReport.of(

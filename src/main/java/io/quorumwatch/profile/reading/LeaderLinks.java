@@ -38,15 +38,24 @@ final class LeaderLinks {
     /** How long scrapes may disagree about a change that has already happened. */
     private final Duration settling;
 
+    /** How long the leader's count of followers may still include one that has stopped. */
+    private final Duration countLag;
+
     private final Duration longestElection;
     private @Nullable Instant electingSince;
 
-    /** {@code members} is a view that the caller keeps current. */
-    LeaderLinks(Map<String, Follower> members, UnaryOperator<String> idOf, Topology topology, ClusterTerms terms) {
+    /** {@code members} is a view that the caller keeps current. {@code maxAge} is how old a value in a scrape may be. */
+    LeaderLinks(
+            Map<String, Follower> members,
+            UnaryOperator<String> idOf,
+            Topology topology,
+            ClusterTerms terms,
+            Duration maxAge) {
         this.members = members;
         this.idOf = idOf;
         this.topology = topology;
         settling = Collections.max(List.of(MIN_SETTLING, terms.pollEvery().multipliedBy(2)));
+        countLag = settling.plus(maxAge);
         longestElection = Collections.max(
                         List.of(MIN_ELECTION, terms.electionTimeout().multipliedBy(2)))
                 .plus(settling);
@@ -71,7 +80,7 @@ final class LeaderLinks {
         int voters = listed == null
                 ? members.size()
                 : (int) listed.stream().filter(peer -> !peer.learner()).count();
-        Evaluation evaluation = new Evaluation(topology.quorumOf(voters), now);
+        Evaluation evaluation = new Evaluation(topology.quorumOf(voters), listed, now);
         Map<String, Boolean> links = new HashMap<>();
         for (Map.Entry<String, Follower> member : members.entrySet()) {
             Boolean connected = evaluation.isConnected(member.getValue(), idOf.apply(member.getKey()));
@@ -104,7 +113,10 @@ final class LeaderLinks {
         /** The responding members that have a leader, which includes a responding leader. */
         private final long led;
 
-        Evaluation(int quorum, Instant now) {
+        private final @Nullable List<MemberStatus.Peer> listed;
+
+        Evaluation(int quorum, @Nullable List<MemberStatus.Peer> listed, Instant now) {
+            this.listed = listed;
             this.now = now;
             this.quorum = quorum;
             tolerated = now.minus(settling);
@@ -166,14 +178,62 @@ final class LeaderLinks {
                 return health.value() > 0 && (member.connected || health.asOf().isAfter(failingSince));
             }
             if (member.refused) {
-                return false;
+                return isCountedAlthoughRefused(member);
             }
             if (leader == null) {
                 return member.connected && led > 0;
             }
-            double followers = leader.signals.get(Signal.BONDS);
+            double followers = leader.signals.get(Signal.FOLLOWERS);
             // A leader steps down without a quorum, so one that stays has followers that the agent does not reach.
-            return Double.isNaN(followers) ? led < quorum : followers >= led;
+            return Double.isNaN(followers) ? led < quorum : followers > seenFollowers();
+        }
+
+        /**
+         * Whether the leader counts a follower that only this member can be, although its port is closed. Among several such members the
+         * count cannot tell which, so it goes to those that had it before, and then to those that responded last.
+         */
+        private boolean isCountedAlthoughRefused(Follower member) {
+            if (leader == null || !leader.signals.has(Signal.FOLLOWERS)) {
+                return false;
+            }
+            List<Follower> voters = voters();
+            long unwatched = listed == null
+                    ? 0
+                    : Math.max(
+                            0, listed.stream().filter(peer -> !peer.learner()).count() - voters.size());
+            long silent = voters.stream()
+                    .filter(voter -> !voter.refused && !voter.responds(tolerated))
+                    .count();
+            long surplus = (long) leader.signals.get(Signal.FOLLOWERS) - seenFollowers() - silent - unwatched;
+            return voters.stream()
+                    .filter(voter -> voter.refused
+                            && voter.failingSince != null
+                            && now.isAfter(voter.failingSince.plus(countLag)))
+                    .sorted(Comparator.comparing((Follower voter) -> voter.connected)
+                            .thenComparing(voter -> Objects.requireNonNull(voter.failingSince))
+                            .reversed())
+                    .limit(Math.max(0, surplus))
+                    .anyMatch(member::equals);
+        }
+
+        private long seenFollowers() {
+            return voters().stream()
+                    .filter(voter -> !voter.equals(leader)
+                            && voter.isPresent(tolerated)
+                            && voter.signals.isTrue(Signal.HEARS_LEADER))
+                    .count();
+        }
+
+        /** A member that has never shown its id may be any voter. */
+        private List<Follower> voters() {
+            return members.entrySet().stream()
+                    .filter(member -> listed == null
+                            || idOf.apply(member.getKey()).equals(member.getKey())
+                            || listed.stream()
+                                    .anyMatch(
+                                            peer -> !peer.learner() && peer.id().equals(idOf.apply(member.getKey()))))
+                    .map(Map.Entry::getValue)
+                    .toList();
         }
 
         boolean isUnwatchedConnected(String id) {

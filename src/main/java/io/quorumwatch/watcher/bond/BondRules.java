@@ -202,7 +202,11 @@ public final class BondRules implements Rules {
                 - view.count(member -> member.joined(now)
                         && !member.learns()
                         && member.signals().isTrue(Signal.DEGRADED));
-        int tolerance = Math.max(0, Math.min(largest, healthy) - majority);
+        int spare = Math.max(0, Math.min(largest, healthy) - majority);
+        Eligibility eligibility = Eligibility.of(shape);
+        int tolerance = Math.min(spare, eligibility.tolerance());
+        Signal limit = tolerance < spare ? eligibility.limit() : null;
+        boolean noMargin = tolerance == 0 && size > majority && (limit == null || !eligibility.inherent());
         figuresMoved += tolerance == toleranceFound ? 0 : 1;
         toleranceFound = tolerance;
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
@@ -210,6 +214,7 @@ public final class BondRules implements Rules {
                 .number("majority", majority)
                 .number(Figures.COMMITTEE_SIZE, size)
                 .number(Figures.FAILURE_TOLERANCE, tolerance)
+                .with("limited_by", limit == null ? null : limit.word())
                 .number("gone", shape.gone())
                 .number("unseen", shape.unseen())
                 .number(
@@ -236,9 +241,9 @@ public final class BondRules implements Rules {
         }
         findings.reportFalse(QUORUM_LOST, null, evidence);
         // A committee that has no margin when it is whole would warn for ever.
-        if (tolerance == 0 && size > majority && !view.allLooked()) {
+        if (noMargin && !view.allLooked()) {
             findings.reportUnknown(QUORUM_MARGIN, null, UnknownReason.NOT_LOOKED_YET, evidence);
-        } else if (tolerance == 0 && size > majority) {
+        } else if (noMargin) {
             findings.reportTrue(QUORUM_MARGIN, null, now, evidence);
         } else {
             findings.reportFalse(QUORUM_MARGIN, null, evidence);

@@ -1,0 +1,102 @@
+package io.quorumwatch.health.restart;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks what a count of voters does not show: that the members that remain include a leader, and the followers that it needs to commit.
+ * A missing signal is no obstacle, unless the profile names the setting behind it.
+ */
+final class RestartSuccession {
+
+    /** The explanation may contain terminology placeholders, and {@code {member}} for the member to be restarted. */
+    record Obstacle(Reason reason, List<ObservedMember> members, String explanation) {}
+
+    private final ClusterState state;
+    private final ObservedMember target;
+    private final List<ObservedMember> remaining;
+    private final Map<Signal, String> settings;
+
+    RestartSuccession(
+            ClusterState state, ObservedMember target, List<ObservedMember> remaining, Map<Signal, String> settings) {
+        this.state = state;
+        this.target = target;
+        this.remaining = remaining;
+        this.settings = settings;
+    }
+
+    Optional<Obstacle> check(ObservedMember leader) {
+        if (!leader.equals(target)) {
+            return target.current(Signal.CAN_CONFIRM) == 0 ? Optional.empty() : checkCommits(List.of(leader));
+        }
+        if (!remaining.isEmpty() && remaining.stream().noneMatch(member -> isProven(member, Signal.CAN_LEAD))) {
+            return unknown(Signal.CAN_LEAD, remaining)
+                    .or(() -> Optional.of(new Obstacle(
+                            Reason.NO_SUCCESSOR,
+                            remaining,
+                            "No serving {term:follower} is eligible to take over from {member}."
+                                    + hint(Signal.CAN_LEAD))));
+        }
+        return checkCommits(remaining.stream()
+                .filter(member -> !member.signals().isFalse(Signal.CAN_LEAD))
+                .toList());
+    }
+
+    /** Any of the possible leaders may win, so each must be able to commit. */
+    private Optional<Obstacle> checkCommits(List<ObservedMember> possibleLeaders) {
+        long needed = state.members().stream()
+                .mapToDouble(member -> member.current(Signal.CONFIRMATIONS_NEEDED))
+                .filter(value -> !Double.isNaN(value))
+                .mapToLong(value -> (long) Math.ceil(value))
+                .max()
+                .orElse(-1);
+        if (needed < 0) {
+            return unknown(Signal.CONFIRMATIONS_NEEDED, List.of(target));
+        }
+        long confirming = possibleLeaders.stream()
+                .mapToLong(leader -> remaining.stream()
+                        .filter(member -> !member.equals(leader) && isProven(member, Signal.CAN_CONFIRM))
+                        .count())
+                .min()
+                .orElse(0);
+        if (confirming >= needed) {
+            return Optional.empty();
+        }
+        List<ObservedMember> followers = remaining.stream()
+                .filter(member -> !possibleLeaders.equals(List.of(member)))
+                .toList();
+        return unknown(Signal.CAN_CONFIRM, followers)
+                .or(() -> Optional.of(new Obstacle(
+                        Reason.NEEDED_TO_COMMIT,
+                        List.of(target),
+                        "Writes would stop without {member}: each commit needs the confirmation of " + needed
+                                + (needed == 1 ? " {term:follower}" : " {term:followers}") + ", and " + confirming
+                                + " would remain." + hint(Signal.CONFIRMATIONS_NEEDED))));
+    }
+
+    private boolean isProven(ObservedMember member, Signal ability) {
+        return member.signals().has(ability) ? member.signals().isTrue(ability) : !settings.containsKey(ability);
+    }
+
+    private Optional<Obstacle> unknown(Signal signal, List<ObservedMember> members) {
+        List<ObservedMember> lacking = members.stream()
+                .filter(member -> settings.containsKey(signal) && Double.isNaN(member.current(signal)))
+                .toList();
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Obstacle(
+                        Reason.SETTING_UNKNOWN,
+                        lacking,
+                        "Cannot read " + settings.get(signal)
+                                + ", which decides whether writes continue without {member}."));
+    }
+
+    private String hint(Signal signal) {
+        return settings.containsKey(signal) ? " See " + settings.get(signal) + "." : "";
+    }
+}
