@@ -124,12 +124,24 @@ public record MemberStatus(
      * @param failure why there was no response; null if there was one, whatever its HTTP status
      * @param error details of the failure
      * @param certificateExpiry from the latest successful TLS handshake, which may be an earlier one
+     * @param clientCertificateExpiry of the certificate that the agent presented in that handshake; null if it presented none
      */
     public record Connection(
             Instant at,
             @Nullable ScrapeFailure failure,
             @Nullable String error,
-            @Nullable Instant certificateExpiry) {}
+            @Nullable Instant certificateExpiry,
+            @Nullable Instant clientCertificateExpiry) {
+
+        /** An attempt without a client certificate. */
+        public Connection(
+                Instant at,
+                @Nullable ScrapeFailure failure,
+                @Nullable String error,
+                @Nullable Instant certificateExpiry) {
+            this(at, failure, error, certificateExpiry, null);
+        }
+    }
 
     /**
      * An entry of the cluster's member list.

@@ -75,7 +75,8 @@ final class LookParser {
                 answered,
                 member,
                 failure,
-                node.path("error").isTextual() ? 0 : node.path("status").asInt(),
+                node.path(node.path("error").isTextual() ? "error_status" : "status")
+                        .asInt(),
                 node.path("body").asText(""),
                 node.path("extra").asBoolean(),
                 ProbeJson.read(node),

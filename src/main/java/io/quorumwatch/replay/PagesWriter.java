@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.scrape.Look;
 import java.io.Closeable;
@@ -12,12 +13,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes {@code pages.jsonl.gz}, which {@link RecordedPages} reads, look by look. Blocks; used by one thread at a time. */
 final class PagesWriter implements Closeable {
 
     private static final int BUFFER_BYTES = 1 << 16;
+
+    private static final Pattern STATUS = Pattern.compile("status ([1-5]\\d\\d)");
 
     private static final JsonFactory JSON = new JsonFactoryBuilder()
             // What stands for odd bytes is no character that UTF-8 has.
@@ -43,6 +48,11 @@ final class PagesWriter implements Closeable {
         if (page == null) {
             json.writeStringField(
                     "error", Objects.requireNonNull(look.failure()).word());
+            // The status decides the diagnosis. The rest of the error is the server's text, which is not recorded.
+            Matcher status = STATUS.matcher(String.valueOf(look.error()));
+            if (look.failure() == ScrapeFailure.BAD_STATUS && status.find()) {
+                json.writeNumberField("error_status", Integer.parseInt(status.group(1)));
+            }
         } else {
             json.writeNumberField("status", 200);
             json.writeStringField(

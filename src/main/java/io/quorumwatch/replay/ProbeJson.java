@@ -37,6 +37,11 @@ final class ProbeJson {
             json.writeNumberField(
                     "certificate_expiry", connection.certificateExpiry().toEpochMilli());
         }
+        if (connection.clientCertificateExpiry() != null) {
+            json.writeNumberField(
+                    "client_certificate_expiry",
+                    connection.clientCertificateExpiry().toEpochMilli());
+        }
         writePeerCertificates(json, probe.peerCertificates());
         json.writeObjectFieldStart("responses");
         for (Map.Entry<String, Response> response : new TreeMap<>(probe.responses()).entrySet()) {
@@ -72,7 +77,12 @@ final class ProbeJson {
         }
         Instant expiry = time(probe.path("certificate_expiry"));
         return new ProbeResult(
-                new Connection(at, failure(probe), probe.path("detail").textValue(), expiry),
+                new Connection(
+                        at,
+                        failure(probe),
+                        probe.path("detail").textValue(),
+                        expiry,
+                        time(probe.path("client_certificate_expiry"))),
                 responses,
                 readPeerCertificates(probe));
     }

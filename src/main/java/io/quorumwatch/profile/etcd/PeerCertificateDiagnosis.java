@@ -4,6 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
@@ -31,7 +32,10 @@ public final class PeerCertificateDiagnosis implements Diagnosis {
         for (MemberCase member : file.members()) {
             MemberEntries.of(file.state(), member.name()).filter(Peer::usesTls).ifPresent(entry -> {
                 hypotheses.add(invalid(file, member, entry, now));
-                expiring(member, entry, now).ifPresent(hypotheses::add);
+                Verdict verdict = file.verdicts().of(Condition.CERTIFICATE_EXPIRING, member.name());
+                if (verdict == null || !verdict.evidence().containsKey("client_certificate")) {
+                    expiring(member, entry, now).ifPresent(hypotheses::add);
+                }
             });
         }
         return hypotheses;

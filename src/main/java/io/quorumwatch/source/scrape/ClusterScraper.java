@@ -82,7 +82,7 @@ final class ClusterScraper extends VerticleBase {
                 cluster.name(), outlet.reader(), connector, pools.join(pages), settings, clock);
         Timers timers = Timers.of(vertx);
         MemberProber.Settings probes =
-                MemberProber.Settings.of(cluster, outlet.reader().probes(), connector, vertx, () -> cluster.members());
+                MemberProber.Settings.of(cluster, outlet.reader(), connector, vertx, () -> cluster.members());
         WatchedMember.Shared shared =
                 new WatchedMember.Shared(clients, probes, cluster.pollEvery(), this::lookAgain, this::watchDeadlines);
         addMembers(shared);

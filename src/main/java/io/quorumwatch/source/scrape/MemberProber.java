@@ -9,6 +9,7 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
@@ -39,6 +40,7 @@ final class MemberProber {
     record Settings(
             Connector connector,
             ProbePlan plan,
+            HttpMethod connectionTest,
             Duration interval,
             Duration timeout,
             Timers timers,
@@ -46,10 +48,14 @@ final class MemberProber {
 
         static Settings of(
                 ClusterConfig cluster,
-                ProbePlan plan,
+                LookReader reader,
                 Connector connector,
                 Vertx vertx,
                 Supplier<List<MemberConfig>> members) {
+            ProbePlan plan = reader.probes();
+            // A JSON API may log HEAD as an error. Its response is small, unlike that of a metrics
+            // endpoint.
+            HttpMethod test = reader.format() == PageFormat.NONE ? HttpMethod.GET : HttpMethod.HEAD;
             Timers timers = Timers.of(vertx);
             Duration timeout = Collections.max(List.of(MIN_TIMEOUT, cluster.scrapeTimeout()));
             Duration interval = cluster.options().probeEvery();
@@ -61,11 +67,12 @@ final class MemberProber {
                     ? new Settings(
                             connector,
                             ProbePlan.CONNECTION_ONLY,
+                            test,
                             cluster.options().reconnectEvery(),
                             timeout,
                             timers,
                             peers)
-                    : new Settings(connector, plan, interval, timeout, timers, peers);
+                    : new Settings(connector, plan, test, interval, timeout, timers, peers);
         }
     }
 
@@ -177,7 +184,7 @@ final class MemberProber {
         startedNanos = clock.nanos();
         timer.setIn(settings.timeout());
         running = new Probe(settings.connector(), target, settings.plan(), session, clock.wall());
-        var unused = running.run().onSuccess(result -> {
+        var unused = running.run(settings.connectionTest()).onSuccess(result -> {
             running = null;
             // Restart advice fails closed, so it must see the timeout.
             if (isRefresh || !timedOut(result) || !(startedOverloaded || isOverloaded() || deadlineFiredLate())) {

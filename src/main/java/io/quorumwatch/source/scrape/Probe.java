@@ -26,6 +26,7 @@ final class Probe {
     static final class Session {
         private @Nullable String token;
         private @Nullable Instant certificateExpiry;
+        private @Nullable Instant clientCertificateExpiry;
     }
 
     private final Connector connector;
@@ -50,7 +51,13 @@ final class Probe {
 
     /** The future never fails. The caller enforces the deadline with {@link #abort}. */
     Future<ProbeResult> run() {
-        Future<?> exchange = plan.requests().isEmpty() ? connect().compose(this::sendHead) : sendRemaining();
+        return run(HttpMethod.HEAD);
+    }
+
+    /** Like {@link #run()}, with this method for the one request of a plan that lists none. */
+    Future<ProbeResult> run(HttpMethod connectionTest) {
+        Future<?> exchange =
+                plan.requests().isEmpty() ? connect().compose(opened -> test(opened, connectionTest)) : sendRemaining();
         exchange.onComplete(done -> finish(done.succeeded() ? null : LookError.whileReading(done.cause())));
         return result.future();
     }
@@ -60,11 +67,14 @@ final class Probe {
         finish(LookError.of(ScrapeFailure.TIMEOUT));
     }
 
-    private Future<?> sendHead(Connector.Opened opened) {
+    /** The body is discarded, but awaited, so that the member does not log a broken connection. */
+    private Future<?> test(Connector.Opened opened, HttpMethod method) {
         return opened.connection()
-                .request(new RequestOptions(opened.request()).setMethod(HttpMethod.HEAD))
-                .compose(request -> MemberClient.send(request, null))
-                .map(response -> response.exceptionHandler(ignored -> {}));
+                .request(new RequestOptions(opened.request()).setMethod(method))
+                .compose(request -> MemberClient.send(request, null).compose(response -> {
+                    responded = true;
+                    return response.exceptionHandler(ignored -> {}).end();
+                }));
     }
 
     private Future<Void> sendRemaining() {
@@ -151,6 +161,7 @@ final class Probe {
             }
             open = connected.result();
             session.certificateExpiry = TlsSessions.certificateExpiry(open.connection(), startedAt);
+            session.clientCertificateExpiry = TlsSessions.clientCertificateExpiry(open.connection(), startedAt);
             if (result.future().isComplete()) {
                 disconnect();
             }
@@ -165,8 +176,13 @@ final class Probe {
             responses.put(plan.requests().get(responses.size()).name(), new Response(0, "", error.reason()));
         }
         Connection connection = error == null || responded
-                ? new Connection(startedAt, null, null, session.certificateExpiry)
-                : new Connection(startedAt, error.reason(), error.text(), session.certificateExpiry);
+                ? new Connection(startedAt, null, null, session.certificateExpiry, session.clientCertificateExpiry)
+                : new Connection(
+                        startedAt,
+                        error.reason(),
+                        error.text(),
+                        session.certificateExpiry,
+                        session.clientCertificateExpiry);
         result.complete(new ProbeResult(connection, responses));
         disconnect();
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a profile probes its members. Every probe opens a new connection to the host and port of the member's metrics URL.
  *
- * @param requests read-only requests, sent in order; without any, the probe is a {@code HEAD} request for the metrics URL
+ * @param requests read-only requests, sent in order; without any, the probe is one request for the member's URL
  * @param login how to get a token for the requests; null if the member accepts the credentials of the scrape
  * @param memberList how to find the other members; null if the system does not list them
  */

@@ -34,16 +34,27 @@ final class TlsSessions {
             return null;
         }
         try {
-            Instant earliest = null;
-            for (Certificate certificate : session.getPeerCertificates()) {
-                Instant expiry = ((X509Certificate) certificate).getNotAfter().toInstant();
-                if (earliest == null || (expiry.isBefore(earliest) && expiry.isAfter(now))) {
-                    earliest = expiry;
-                }
-            }
-            return earliest;
+            return earliestExpiry(session.getPeerCertificates(), now);
         } catch (SSLPeerUnverifiedException noCertificate) {
             return null;
         }
+    }
+
+    /** The same for the chain that the agent presented; null if the member asked for none. */
+    static @Nullable Instant clientCertificateExpiry(HttpConnection connection, Instant now) {
+        SSLSession session = connection.sslSession();
+        Certificate[] chain = session == null ? null : session.getLocalCertificates();
+        return chain == null ? null : earliestExpiry(chain, now);
+    }
+
+    private static @Nullable Instant earliestExpiry(Certificate[] chain, Instant now) {
+        Instant earliest = null;
+        for (Certificate certificate : chain) {
+            Instant expiry = ((X509Certificate) certificate).getNotAfter().toInstant();
+            if (earliest == null || (expiry.isBefore(earliest) && expiry.isAfter(now))) {
+                earliest = expiry;
+            }
+        }
+        return earliest;
     }
 }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Evaluates what a kept-alive connection hides: a listener that accepts no new clients, and the certificate's expiry. */
 final class ConnectionRules {
@@ -58,23 +59,47 @@ final class ConnectionRules {
                 evidence);
     }
 
+    /** The member's certificate comes first, because its expiry stops clients. The agent's own only stops monitoring, and only warns. */
     private static void assessCertificate(Instant now, WatchPlan plan, MemberReading reading, Findings findings) {
         Instant expiry = reading.status().certificateExpiry();
-        if (expiry == null) {
-            findings.reportFalse(CERTIFICATE_EXPIRING, reading.member(), Map::of);
-            return;
-        }
-        Supplier<Map<String, Object>> evidence = () -> new Evidence()
-                .with("expires_at", expiry)
-                .with("expired", now.isAfter(expiry))
-                .get();
-        double hours = Duration.between(now, expiry).toSeconds() / SECONDS_PER_HOUR;
-        if (hours < plan.limit(Limit.CERTIFICATE_PAGE_HOURS)) {
-            findings.reportTrue(CERTIFICATE_EXPIRING, reading.member(), now, evidence);
-        } else if (hours < plan.limit(Limit.CERTIFICATE_WARNING_HOURS)) {
-            findings.reportTrue(CERTIFICATE_EXPIRING, reading.member(), now, Severity.WARNING, evidence);
+        Connection connection = reading.status().connection();
+        Instant own = connection == null ? null : connection.clientCertificateExpiry();
+        double warningHours = plan.limit(Limit.CERTIFICATE_WARNING_HOURS);
+        if (hoursUntil(expiry, now) < plan.limit(Limit.CERTIFICATE_PAGE_HOURS)) {
+            findings.reportTrue(
+                    CERTIFICATE_EXPIRING,
+                    reading.member(),
+                    now,
+                    () -> evidence(expiry, now).get());
+        } else if (hoursUntil(expiry, now) < warningHours) {
+            findings.reportTrue(
+                    CERTIFICATE_EXPIRING,
+                    reading.member(),
+                    now,
+                    Severity.WARNING,
+                    () -> evidence(expiry, now).get());
+        } else if (hoursUntil(own, now) < warningHours) {
+            findings.reportTrue(
+                    CERTIFICATE_EXPIRING,
+                    reading.member(),
+                    now,
+                    Severity.WARNING,
+                    () -> evidence(own, now).with("client_certificate", true).get());
         } else {
-            findings.reportFalse(CERTIFICATE_EXPIRING, reading.member(), evidence);
+            findings.reportFalse(
+                    CERTIFICATE_EXPIRING,
+                    reading.member(),
+                    () -> evidence(expiry, now).get());
         }
+    }
+
+    private static double hoursUntil(@Nullable Instant expiry, Instant now) {
+        return expiry == null
+                ? Double.POSITIVE_INFINITY
+                : Duration.between(now, expiry).toSeconds() / SECONDS_PER_HOUR;
+    }
+
+    private static Evidence evidence(@Nullable Instant expiry, Instant now) {
+        return new Evidence().with("expires_at", expiry).with("expired", expiry == null ? null : now.isAfter(expiry));
     }
 }

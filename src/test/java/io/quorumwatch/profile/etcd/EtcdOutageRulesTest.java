@@ -141,6 +141,25 @@ class EtcdOutageRulesTest {
     }
 
     @Test
+    void theAgentsOwnCertificateWarnsUnlessTheMembersExpiresToo() {
+        certificatesExpireIn(Duration.ofDays(90), Duration.ofHours(2));
+        assertThat(etcd.firing("certificate-expiring").severity()).isEqualTo(Severity.WARNING);
+        assertThat(etcd.firing("certificate-expiring").evidence()).containsEntry("client_certificate", true);
+        certificatesExpireIn(Duration.ofHours(5), Duration.ofHours(2));
+        assertThat(etcd.firing("certificate-expiring").severity()).isEqualTo(Severity.PAGE);
+        assertThat(etcd.firing("certificate-expiring").evidence()).doesNotContainKey("client_certificate");
+        certificatesExpireIn(Duration.ofDays(90), Duration.ofDays(90));
+        assertThat(etcd.firing()).isEmpty();
+    }
+
+    private void certificatesExpireIn(Duration members, Duration agents) {
+        Connection connection =
+                new Connection(Looks.START, null, null, Looks.START.plus(members), Looks.START.plus(agents));
+        etcd.probes(member -> new ProbeResult(connection, Map.of()));
+        etcd.run(7, IDLE);
+    }
+
+    @Test
     void aBacklogThatGrowsIsNotAStallButFailsClients() {
         etcd.run(60, (member, second) -> indexes(500 + 10 * second, 1 + 5 * second));
         assertThat(etcd.everFired())

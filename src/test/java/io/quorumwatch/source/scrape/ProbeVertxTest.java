@@ -18,14 +18,19 @@ import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,6 +51,7 @@ class ProbeVertxTest implements ScrapeObserver {
     private final List<Look> scrapes = new CopyOnWriteArrayList<>();
     private ClusterOptions options = ClusterOptions.DEFAULTS.withProbeEvery(Duration.ofHours(1));
     private Access access = Access.PLAIN;
+    private HttpServerOptions server = new HttpServerOptions();
     private Duration timeout = Waiting.LIMIT;
     private volatile Duration backlog = Duration.ZERO;
 
@@ -152,6 +158,38 @@ class ProbeVertxTest implements ScrapeObserver {
     }
 
     @Test
+    void aJsonApiGetsNoHeadRequest(Vertx vertx) throws Exception {
+        watch(vertx, "consul", request -> request.response().end("{}"));
+        await(vertx.eventBus().request(Addresses.refresh("kv"), null));
+        assertThat(requests).contains("GET /a/metrics/v1/agent/self").noneMatch(request -> request.startsWith("HEAD"));
+        assertThat(readings)
+                .anyMatch(reading -> reading.status().connection() != null
+                        && !reading.status().connectionFailed());
+    }
+
+    @Test
+    void aProbeReadsTheExpiryOfTheAgentsOwnCertificate(Vertx vertx) throws Exception {
+        String tls = "src/test/resources/tls/";
+        server = new HttpServerOptions()
+                .setSsl(true)
+                .setClientAuth(ClientAuth.REQUIRED)
+                .setTrustOptions(new PemTrustOptions().addCertPath(tls + "rsa.pem"))
+                .setKeyCertOptions(
+                        new PemKeyCertOptions().setCertPath(tls + "member.pem").setKeyPath(tls + "member.key"));
+        access = new Access(
+                null,
+                null,
+                null,
+                null,
+                null,
+                true,
+                new Access.Identity(Path.of(tls, "rsa.pem"), Path.of(tls, "rsa-pkcs8.key")));
+        watch(vertx, "etcd", request -> request.response().end(MEMBERS));
+        assertThat(requireNonNull(readings.get(0).status().connection()).clientCertificateExpiry())
+                .isEqualTo(Instant.parse("2126-10-30T04:26:41Z"));
+    }
+
+    @Test
     void aSilentListenerIsReportedBeforeTheNextTickInEveryProfile(Vertx vertx) throws Exception {
         options = options.withReconnectEvery(Duration.ofMillis(50));
         timeout = Duration.ofSeconds(3);
@@ -181,7 +219,7 @@ class ProbeVertxTest implements ScrapeObserver {
 
     /** Returns after the first reading; the next tick is an hour away. */
     private void watch(Vertx vertx, String profile, Function<HttpServerRequest, Future<Void>> probes) throws Exception {
-        int port = await(vertx.createHttpServer()
+        int port = await(vertx.createHttpServer(server)
                         .requestHandler(request -> {
                             String line = request.method() + " " + request.path();
                             if (line.equals("GET /a/metrics")) {
@@ -197,7 +235,7 @@ class ProbeVertxTest implements ScrapeObserver {
         MemberConfig member = new MemberConfig(
                 "a",
                 defaults.members().get(0).role(),
-                URI.create("http://127.0.0.1:" + port + "/a/metrics"),
+                URI.create((server.isSsl() ? "https" : "http") + "://127.0.0.1:" + port + "/a/metrics"),
                 access,
                 null);
         ClusterConfig cluster = new ClusterConfig(
