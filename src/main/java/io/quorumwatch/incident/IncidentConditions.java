@@ -96,7 +96,7 @@ final class IncidentConditions {
                         && !outagePages
                         && (firing.isEmpty() || state.severity().pages());
                 if (!needed
-                        && !state.isUnstable(flapPeriod, now)
+                        && !(state.isUnstable(flapPeriod, now) && isConfigured(state.topic()))
                         && !isUnproven(state.topic(), !firing.isEmpty(), now)) {
                     clear(state);
                 }
@@ -138,7 +138,11 @@ final class IncidentConditions {
     private boolean isEvaluated(Topic topic) {
         return enabled.test(topic.condition())
                 && !topic.condition().equals(Condition.CLUSTER_NOT_READY.key())
-                && (topic.subject() == null || file.plan().knows(topic.subject()));
+                && isConfigured(topic);
+    }
+
+    private boolean isConfigured(Topic topic) {
+        return topic.subject() == null || file.plan().knows(topic.subject());
     }
 
     private void clear(ConditionState state) {

@@ -474,6 +474,29 @@ class IncidentLifecycleTest {
     }
 
     @Test
+    void aFlappingMemberThatLeavesTheConfigurationIsNotAwaited() {
+        assertThat(stopsM2().state()).isEqualTo(IncidentState.OPENED);
+        committee.answers("m2").bonds(2, "m1", "m3").passes(10).calms("member-down", "m2");
+        assertThat(news().state()).isEqualTo(IncidentState.RESOLVED);
+        assertThat(stopsM2().flapping()).isTrue();
+        committee.ledger.reconfigure(
+                WatchPlan.of(TestClusters.of("acme", "zipnet", Map.of(), "m1", "m3"), Set.of("committee"), Map.of()));
+        assertThat(news().state()).isEqualTo(IncidentState.RESOLVED);
+    }
+
+    @Test
+    void theFollowUpForAMemberThatLeftTheConfigurationNamesNoOther() {
+        committee.firesFor("m3", "certificate-expiring");
+        assertThat(causes(stopsM2())).contains("member-stopped");
+        committee.ledger.reconfigure(
+                WatchPlan.of(TestClusters.of("acme", "zipnet", Map.of(), "m1", "m3"), Set.of("committee"), Map.of()));
+        assertThat(news().causes())
+                .filteredOn(cause -> cause.cause().equals("member-stopped"))
+                .singleElement()
+                .satisfies(cause -> assertThat(cause.next()).doesNotContain("m1"));
+    }
+
+    @Test
     void closingEndsWhatIsOpenAndOnlyThat() {
         assertThat(committee.ledger.remove(committee.now())).isNull();
         Incident opened = stopsM2();

@@ -238,6 +238,11 @@ final class CauseReport {
     }
 
     private String followUp(Candidate candidate) {
+        String member = candidate.step().member();
+        if (member != null && !file.plan().knows(member)) {
+            // The step would name the leader in place of a member that is no longer configured.
+            return "";
+        }
         return renderer.optional(new Step(
                 candidate.id().cause() + Runbook.RECOVERED,
                 candidate.step().member(),
