@@ -49,8 +49,8 @@ patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-m
 vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
   catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,
-  crash-loop, watcher-blind, cluster-not-ready, node-sealed, audit-failing, autopilot-unhealthy,
-  apply-backlog, file-descriptors-low]
+  crash-loop, watcher-blind, cluster-not-ready, node-sealed, node-removed, node-uninitialized,
+  audit-failing, autopilot-unhealthy, apply-backlog, file-descriptors-low]
 zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, member-not-serving, round-stall,

@@ -85,14 +85,14 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node rejects requests because it cannot write its audit log{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Vault fails a request that no audit device has recorded. This text quotes default thresholds; the cluster's may differ. Free space on the audit volume of the node (`df`), or repair the destination of its audit device. Send Vault SIGHUP if you replace the file. Disabling the device would lose the salt of its hashes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Vault fails a request that no audit device has recorded. This text quotes default thresholds; the cluster's may differ. Free space on the audit volume of the node (`df`) by archiving old logs, or repair the destination of its audit device. Send Vault SIGHUP if you replace the file. Disabling the device would lose the salt of its hashes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchAutopilotUnhealthy
         expr: quorumwatch:condition_firing:alerting{condition="autopilot-unhealthy"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: autopilot reports an unhealthy server{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'For consul: A server responds late to the leader, or is too far behind it. Run `curl -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" $CONSUL_HTTP_ADDR/v1/operator/autopilot/health` to find the server, then check its CPU load, its disk and its network. For nomad: A server responds late to the leader, or is too far behind it. Run `nomad operator autopilot health` to find the server, then check its CPU load, its disk and its network. For vault: The leader has lost contact with a node, or the node is too far behind. Run `vault operator raft autopilot state` to find the node, then check its process and its cluster port. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: 'For consul: A server responds late to the leader, or is too far behind it. Run `consul operator autopilot state` (before Consul 1.9, request /v1/operator/autopilot/health) to find the server, then check its CPU load, its disk and its network. For nomad: A server responds late to the leader, or is too far behind it. Run `nomad operator autopilot health` (before Nomad 1.8, `nomad operator api /v1/operator/autopilot/health`) to find the server, then check its CPU load, its disk and its network. For vault: The leader has lost contact with a node, or the node is too far behind. Run `vault operator raft autopilot state` to find the node, then check its process and its cluster port. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchBackendCommitSlow
         expr: quorumwatch:condition_firing:alerting{condition="backend-commit-slow"}
         labels:
@@ -141,7 +141,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a member''s TLS certificate expires soon or has expired{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member's TLS certificate expires in less than 336 hours. It pages below 24 hours. After expiry, new connections fail. This text quotes default thresholds; the cluster's may differ. Renew the certificate of the member before the time shown in the incident. Afterwards check the certificate of the member with `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates -subject -issuer -ext subjectAltName`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member's TLS certificate expires in less than 336 hours. It pages below 24 hours. After expiry, new connections fail. The agent's client certificate for that member also counts, but only warns. This text quotes default thresholds; the cluster's may differ. Renew the certificate of the member before the time shown in the incident. Afterwards check the certificate of the member with `openssl s_client -connect HOST:PORT </dev/null | openssl x509 -noout -dates -subject -issuer -ext subjectAltName`. If that one is valid for longer, renew the agent's client certificate (`tls.cert-file`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchChainStalled
         expr: quorumwatch:condition_firing:alerting{condition="chain-stalled"}
         labels:
@@ -569,6 +569,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: The Elector deregistered an unresponsive node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchNodeRemoved
+        expr: quorumwatch:condition_firing:alerting{condition="node-removed"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node was removed from the cluster{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: A removed node seals itself, and cannot be unsealed or rejoin with its data. This text quotes default thresholds; the cluster's may differ. The node was removed and cannot be unsealed. If that was intended, stop it and take it out of the agent's configuration. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeRolledBack
         expr: quorumwatch:condition_firing:alerting{condition="node-rolled-back"}
         labels:
@@ -583,6 +590,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node is sealed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A sealed node does not vote or serve requests. This text quotes default thresholds; the cluster's may differ. Run `vault status` and `vault operator unseal` with `VAULT_ADDR` set to the node. With auto-unseal, check that the node's host can reach the key service. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchNodeUninitialized
+        expr: quorumwatch:condition_firing:alerting{condition="node-uninitialized"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node has no data and has not joined the cluster{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'The node is new, or has started without its data volume. This text quotes default thresholds; the cluster''s may differ. Check that the data volume of the node is mounted at the `path` of its Raft storage, and bring back the nodes that have data. Run `vault operator init` only for a new cluster, and on one node: anywhere else it creates a second cluster. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchNodesDisagree
         expr: quorumwatch:condition_firing:alerting{condition="nodes-disagree"}
         labels:

@@ -109,7 +109,8 @@ public final class Explanation {
             case CONNECTIONS_FAILING -> "A member responds on the agent's existing connection, but not on a new one.";
             case CERTIFICATE_EXPIRING ->
                 "A member's TLS certificate expires in less than {certificate-warning-hours} hours. It pages "
-                        + "below {certificate-page-hours} hours. After expiry, new connections fail.";
+                        + "below {certificate-page-hours} hours. After expiry, new connections fail. The agent's client "
+                        + "certificate for that member also counts, but only warns.";
             case QUORUM_WRITES_LOST ->
                 "Too few {term:followers} acknowledge the {term:leader}'s writes, so every write waits for "
                         + "object storage and is slower.";

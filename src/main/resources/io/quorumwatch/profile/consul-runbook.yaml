@@ -7,6 +7,16 @@ remedies:
   credentials-rejected: >-
     Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent_prefix ""` and `operator`, and test it with
     `quorumwatch check --live FILE`.
+  connections-failing:
+    - if: [detail.failure=tls]
+      step:
+        - &limit >-
+          Count the connections from the agent's address to {member} (`ss -tn`). At `limits.http_max_conns_per_client` the server rejects
+          more from that address, but still serves others. Close the idle ones or raise that limit.
+        - Otherwise {certificate}.
+    - step: [*limit, "Otherwise check the file descriptor limit (LimitNOFILE) on {host}."]
+  connections-failing.first: *limit
+  scrapes-rate-limited: *limit
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
       step:
@@ -14,20 +24,32 @@ remedies:
         - &sides >-
           Check the network between the {detail.sides}: TCP port 8300 for Raft, and TCP and UDP port 8301 for gossip. `consul members`
           shows what each side sees.
+        - Also check the disk of {member} (`df`, `dmesg | tail`), because a full or failed disk looks the same.
         - &majority Do not restart servers on the majority side.
     - if: [detail.majority=true]
       step: [*sides, *majority]
     - step: [*sides, "Do not restart any server, because that does not reconnect them."]
-  member-stopped.removed: >-
-    {start}. Autopilot has removed it from the Raft configuration, and adds it again when it rejoins. If it was retired, take it out of the
-    agent's configuration.
+  member-stopped:
+    - step:
+        - "{start}."
+        - &rejoin-age >-
+          If Consul refuses to start after more than `server_rejoin_age_max` (7 days) offline and the cluster has no leader, raise that
+          setting. Do not wipe the data directory as the error suggests, because it may hold the only copy of the latest writes.
+  member-stopped.removed:
+    - step:
+        - >-
+          {start}. Autopilot has removed it from the Raft configuration, and adds it again when it rejoins. If it was retired, take it out of
+          the agent's configuration.
+        - *rejoin-age
   member-never-joined: &join >-
-    Check `retry_join`, `bootstrap_expect`, the datacenter and the gossip key of {member}. If `consul members` does not list it as alive,
-    run `consul join {host}`.
+    Check `retry_join`, `bootstrap_expect`, the datacenter and the gossip key of {member}. Only if `consul members` does not list it as alive
+    and `consul info` against {member} shows last_log_index = 0, run `consul operator raft list-peers && consul join {host}` against
+    a server of the cluster. Joining a server that has a log of its own can lose data. Change no other server until it is listed as a voter.
   member-booting.first: *join
   unmonitored-member-down: >-
     Find {detail.id} with `consul operator raft list-peers`, start it if it is down, and make sure that the agent's configuration or
     discovery lists it.
   quorum-lost.first: >-
     Run `consul operator raft list-peers -stale` to list the voters, and bring the missing ones back with their data
-    and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good.
+    and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+    If a server refuses to start because of `server_rejoin_age_max`, raise that setting and keep its data.

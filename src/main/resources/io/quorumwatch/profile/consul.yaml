@@ -47,7 +47,10 @@ charts:
   commits: {title: Entries committed per second, rate: commit-index}
 
 conditions:
+  connections-failing: {explains: [member-not-serving]}
   leader-absent: {warning: 20s, page: 1m, clear-after: 10s}
+  # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
+  member-lagging: {page: 5m}
   # No signal shows heartbeats, elections or waiting writes.
   member-hung: off
   election-fruitless: off
@@ -63,7 +66,7 @@ rules:
     summary: autopilot reports an unhealthy server
     description: A server responds late to the leader, or is too far behind it.
     remedy: >-
-      Run `curl -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" $CONSUL_HTTP_ADDR/v1/operator/autopilot/health` to find the server,
+      Run `consul operator autopilot state` (before Consul 1.9, request /v1/operator/autopilot/health) to find the server,
       then check its CPU load, its disk and its network.
     blind-spot: Give the agent's token the policy `operator = "read"`.
   apply-backlog:

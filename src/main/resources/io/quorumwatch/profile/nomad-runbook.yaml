@@ -7,6 +7,16 @@ remedies:
   credentials-rejected: >-
     Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent` and `operator`, and test it with
     `quorumwatch check --live FILE`.
+  connections-failing:
+    - if: [detail.failure=tls]
+      step:
+        - &limit >-
+          Count the connections from the agent's address to {member} (`ss -tn`). At `limits.http_max_conns_per_client` the server rejects
+          more from that address, but still serves others. Close the idle ones or raise that limit.
+        - Otherwise {certificate}.
+    - step: [*limit, "Otherwise check the file descriptor limit (LimitNOFILE) on {host}."]
+  connections-failing.first: *limit
+  scrapes-rate-limited: *limit
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
       step:
@@ -14,6 +24,7 @@ remedies:
         - &sides >-
           Check the network between the {detail.sides}: TCP port 4647 for Raft, and TCP and UDP port 4648 for gossip. `nomad server members`
           shows what each side sees.
+        - Also check the disk of {member} (`df`, `dmesg | tail`), because a full or failed disk looks the same.
         - &majority Do not restart servers on the majority side.
     - if: [detail.majority=true]
       step: [*sides, *majority]
@@ -22,12 +33,13 @@ remedies:
     {start}. Autopilot has removed it from the Raft configuration, and adds it again when it rejoins. If it was retired, take it out of the
     agent's configuration.
   member-never-joined: &join >-
-    Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. If `nomad server members` does not list it as alive,
-    run `nomad server join {host}`.
+    Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. Only if `nomad server members` does not list it as alive
+    and `nomad agent-info` against {member} shows last_log_index = 0, run `nomad operator raft list-peers && nomad server join {host}` against
+    a server of the cluster. Joining a server that has a log of its own can lose data. Change no other server until it is listed as a voter.
   member-booting.first: *join
   unmonitored-member-down: >-
-    Find {detail.id} with `nomad operator autopilot health`, start it if it is down, and make sure that the agent's configuration or
-    discovery lists it.
+    Find {detail.id} with `nomad operator autopilot health` (before Nomad 1.8, `nomad operator api /v1/operator/autopilot/health`),
+    start it if it is down, and make sure that the agent's configuration or discovery lists it.
   quorum-lost.first: >-
     Run `nomad operator raft list-peers -stale` with a management token to list the voters, and bring the missing ones back with their data
-    and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good.
+    and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.

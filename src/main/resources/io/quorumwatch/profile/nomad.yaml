@@ -49,6 +49,9 @@ charts:
   commits: {title: Entries committed per second, rate: commit-index}
 
 conditions:
+  connections-failing: {explains: [member-not-serving]}
+  # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
+  member-lagging: {page: 5m}
   # No signal shows heartbeats, elections or waiting writes.
   member-hung: off
   election-fruitless: off
@@ -63,7 +66,9 @@ rules:
     for: {warning: 1m, clear-after: 15s}
     summary: autopilot reports an unhealthy server
     description: A server responds late to the leader, or is too far behind it.
-    remedy: Run `nomad operator autopilot health` to find the server, then check its CPU load, its disk and its network.
+    remedy: >-
+      Run `nomad operator autopilot health` (before Nomad 1.8, `nomad operator api /v1/operator/autopilot/health`) to find the server,
+      then check its CPU load, its disk and its network.
     blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
   apply-backlog:
     concern: raft

@@ -3,16 +3,62 @@
 symptoms:
   connectivity: {conditions: [autopilot-unhealthy]}
 
+causes:
+  metrics-disabled:
+    summary: A node rejects or redirects requests for its metrics, as it does with the default telemetry settings.
+    explains: [member-down, watcher-blind]
+    remedy: &telemetry >-
+      Configure {member} with both `telemetry { disable_hostname = true, prometheus_retention_time = "24h" }` at the top level and
+      `telemetry { unauthenticated_metrics_access = true }` in its listener. A token is not enough, because a standby then redirects to the
+      leader. The settings apply at the next start, so change one node at a time, the leader last, and continue only when it is unsealed and
+      `vault operator raft autopilot state` shows every node healthy.
+
 remedies:
   restart-warning: Have the unseal keys ready, unless the node has auto-unseal.
-  credentials-rejected: >-
-    Set `telemetry { unauthenticated_metrics_access = true }` in the listener of {member}. A token is not enough, because a standby then redirects
-    to the leader.
+  credentials-rejected: *telemetry
+  # Vault answers 400 both to HTTP on a TLS port and when its metrics are disabled.
+  wrong-scheme:
+    - step:
+        - >-
+          Check the scheme (http or https) in the URL of {member} (now {url}), and for https the files under `tls`. Continue only if
+          `quorumwatch check --live FILE` then shows "prometheus is not enabled".
+        - *telemetry
+  scrapes-rate-limited: >-
+    A rate limit quota rejects the agent's requests to {member}, which may still serve other clients. Add sys/metrics and sys/leader to
+    `rate_limit_exempt_paths` in sys/quotas/config. A write replaces all of its settings, so run `vault read sys/quotas/config` first and
+    write back every value that it shows. Stop if the read fails.
+  node-removed:
+    - if: [member.node-removed, healthy-majority]
+      backup:
+        - &retired "{member} was removed and cannot be unsealed. If that was intended, stop it and take it out of the agent's configuration."
+        - >-
+          To bring it back, set `VAULT_ADDR` to {leader-name} and run
+          `vault operator raft list-peers && vault operator raft snapshot save "vault-$(date +%s).snap"`.
+      destructive:
+        - If {member} was not listed, stop Vault on {host}, move its data directory aside and start it with an empty one.
+        - &join >-
+          Unless it has `retry_join`, run `vault operator raft join LEADER_API_ADDRESS` with `VAULT_ADDR` set to {member}. If it has joined,
+          unseal it, and change no other node until `vault operator raft autopilot state` shows it as a healthy voter.
+        - &no-init Do not run `vault operator init`, which would create a second cluster.
+    - step: [*retired, "Otherwise keep its data, and wait until a majority of the other nodes is healthy before you bring it back."]
+  node-removed.first: *retired
+  node-uninitialized:
+    - if: [healthy-majority]
+      step:
+        - Check that the data volume of {member} is mounted at the `path` of its Raft storage, and continue only if it is.
+        - *join
+        - *no-init
+    - step:
+        - &first >-
+          Check that the data volume of {member} is mounted at the `path` of its Raft storage, and bring back the nodes that have data.
+          Run `vault operator init` only for a new cluster, and on one node: anywhere else it creates a second cluster.
+  node-uninitialized.first: *first
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
       step:
         - "{member} is cut off."
         - &sides Check the network between the {detail.sides} on the port of `cluster_addr`, by default 8201.
+        - Also check the disk of {member} (`df`, `dmesg | tail`), because a full or failed disk looks the same.
         - &majority Do not restart nodes on the majority side.
     - if: [detail.majority=true]
       step: [*sides, *majority]
@@ -23,4 +69,4 @@ remedies:
     or discovery lists it.
   quorum-lost.first: >-
     Run `vault status` against each node, then start and unseal the missing ones with their data. Recovery with peers.json can lose writes,
-    so use it only if they are gone for good.
+    so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.

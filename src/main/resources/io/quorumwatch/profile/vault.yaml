@@ -28,6 +28,9 @@ signals:
     - {request: leader, field: /leader_address, how: present}
   # A sealed node does not take part in Raft.
   in-group: [{request: health, field: /sealed, equals: false}]
+  initialized: [{request: health, field: /initialized}]
+  # Vault reports it from 1.19.
+  removed: [{request: health, field: /removed_from_cluster, missing: 0}]
   commit-index: [{request: leader, field: /raft_committed_index, zero-is-absent: true}]
   applied-index: [{request: leader, field: /raft_applied_index, zero-is-absent: true}]
   # A node exports cluster="" until it learns the cluster's name, and then leaves that series behind with a stale value.
@@ -60,6 +63,8 @@ restart-advice:
 
 conditions:
   leader-absent: {warning: 20s, page: 1m, clear-after: 10s}
+  # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
+  member-lagging: {page: 5m}
   # No signal shows heartbeats, elections or waiting writes.
   member-hung: off
   election-fruitless: off
@@ -71,13 +76,30 @@ rules:
   node-sealed:
     value: in-group
     below: 1
+    # Removed and uninitialized nodes also call themselves sealed, but cannot be unsealed.
+    when: [initialized, {value: removed, below: 1}]
     for: {warning: 15s, page: 10m}
     summary: "{member} is sealed"
     description: A sealed node does not vote or serve requests.
     remedy: >-
       Run `vault status` and `vault operator unseal` with `VAULT_ADDR` set to {member}. With auto-unseal, check that {host} can reach the key
       service.
-    explains: [quorum-lost, quorum-margin, partition, bond-missing, bond-flapping, leader-absent, member-not-serving, autopilot-unhealthy]
+    explains: &absent [quorum-lost, quorum-margin, partition, bond-missing, bond-flapping, leader-absent, member-not-serving, autopilot-unhealthy]
+  node-removed:
+    value: removed
+    above: 0
+    for: {warning: 15s, page: 10m}
+    summary: "{member} was removed from the cluster"
+    description: A removed node seals itself, and cannot be unsealed or rejoin with its data.
+    explains: *absent
+  node-uninitialized:
+    value: initialized
+    below: 1
+    when: {value: removed, below: 1}
+    for: {warning: 15s, page: 10m}
+    summary: "{member} has no data and has not joined the cluster"
+    description: The node is new, or has started without its data volume.
+    explains: *absent
   audit-failing:
     value: unready
     above: 0
@@ -86,7 +108,7 @@ rules:
     summary: "{member} rejects requests because it cannot write its audit log"
     description: Vault fails a request that no audit device has recorded.
     remedy: >-
-      Free space on the audit volume of {member} (`df`), or repair the destination of its audit device. Send Vault SIGHUP if you replace the
+      Free space on the audit volume of {member} (`df`) by archiving old logs, or repair the destination of its audit device. Send Vault SIGHUP if you replace the
       file. Disabling the device would lose the salt of its hashes.
     explains: [member-not-serving]
   autopilot-unhealthy:

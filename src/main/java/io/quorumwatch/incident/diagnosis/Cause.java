@@ -11,6 +11,10 @@ public final class Cause {
     public static final String WRONG_URL = "wrong-url";
     public static final String CREDENTIALS_REJECTED = "credentials-rejected";
     public static final String CLIENT_CERTIFICATE_REQUIRED = "client-certificate-required";
+    static final String SCRAPES_RATE_LIMITED = "scrapes-rate-limited";
+    /** Reported only if the profile declares it. */
+    static final String METRICS_DISABLED = "metrics-disabled";
+
     public static final String WRONG_SCHEME = "wrong-scheme";
     public static final String WRONG_ADDRESS = "wrong-address";
     public static final String PLANNED_WORK = "planned-work";

@@ -31,9 +31,26 @@ final class RestartDiagnosis implements Diagnosis {
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (MemberCase member : file.members()) {
-            hypotheses.add(restarted(file, member, now));
+            hypotheses.add(
+                    Starting.awaitsCredentials(file, member, now) ? starting(member) : restarted(file, member, now));
         }
         return hypotheses;
+    }
+
+    /** The history counts a start only once a scrape succeeds. */
+    private static Hypothesis starting(MemberCase member) {
+        Fact fact = new Fact(
+                Truth.TRUE,
+                () -> member.name() + " refused connections at "
+                        + time(member.port().refusedAt())
+                        + ", and does not yet accept the credentials that it accepted before");
+        return new Hypothesis(
+                Cause.MEMBER_RESTARTED,
+                member.name(),
+                List.of(fact),
+                List.of(),
+                List.of(),
+                () -> Step.of(Cause.MEMBER_RESTARTED, member));
     }
 
     private static Hypothesis restarted(CaseFile file, MemberCase member, Instant now) {

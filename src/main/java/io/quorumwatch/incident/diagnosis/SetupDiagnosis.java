@@ -66,7 +66,14 @@ final class SetupDiagnosis implements Diagnosis {
                     : Step.of(Cause.WRONG_PROFILE, member);
             return Optional.of(proven(Cause.WRONG_PROFILE, failure, step.with("profile", profile)));
         }
-        if (member.look().failure() == ScrapeFailure.UNAUTHORIZED) {
+        if (hasStatus(member, 429)) {
+            return Optional.of(
+                    proven(Cause.SCRAPES_RATE_LIMITED, failure, Step.of(Cause.SCRAPES_RATE_LIMITED, member)));
+        }
+        if (withholdsMetrics(file, member)) {
+            return Optional.of(proven(Cause.METRICS_DISABLED, failure, Step.of(Cause.METRICS_DISABLED, member)));
+        }
+        if (member.look().failure() == ScrapeFailure.UNAUTHORIZED && !Starting.awaitsCredentials(file, member, now)) {
             return Optional.of(
                     proven(Cause.CREDENTIALS_REJECTED, failure, Step.of(Cause.CREDENTIALS_REJECTED, member)));
         }
@@ -92,6 +99,23 @@ final class SetupDiagnosis implements Diagnosis {
                     Cause.WRONG_URL, failure, Step.of(slash ? "wrong-url.trailing-slash" : Cause.WRONG_URL, member)));
         }
         return Optional.empty();
+    }
+
+    /** A system that must be configured to serve metrics denies, redirects or rejects a request for the right path until then. */
+    private static boolean withholdsMetrics(CaseFile file, MemberCase member) {
+        URI url = member.member().metrics();
+        ScrapeFailure failure = member.look().failure();
+        return file.runbook().cause(Cause.METRICS_DISABLED) != null
+                && url != null
+                && url.getRawPath().endsWith("/metrics")
+                && (failure == ScrapeFailure.UNAUTHORIZED
+                        || failure == ScrapeFailure.REDIRECT
+                        || (hasStatus(member, 400) && !member.look().suggestsOtherScheme()));
+    }
+
+    private static boolean hasStatus(MemberCase member, int status) {
+        return member.look().failure() == ScrapeFailure.BAD_STATUS
+                && String.valueOf(member.look().failureText()).contains("status " + status);
     }
 
     /** A member that has yet to join lacks the same metrics, as does a whole cluster that is waiting for its universe. */

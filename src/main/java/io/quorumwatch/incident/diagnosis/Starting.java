@@ -2,6 +2,8 @@ package io.quorumwatch.incident.diagnosis;
 
 import static io.quorumwatch.desk.evidence.Fact.time;
 
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -27,6 +29,30 @@ final class Starting {
     /** Whether it concerns the member at all: it is silent, and nothing shows that the process that listens now has ever been up. */
     static boolean concerns(MemberCase member) {
         return member.look().isSilent() && !member.seenUp();
+    }
+
+    /**
+     * Whether a member that has just restarted rejects credentials that it accepted before, and that no running member rejects. Systems that
+     * replicate their tokens do that until the member has caught up.
+     */
+    static boolean awaitsCredentials(CaseFile file, MemberCase member, Instant now) {
+        return rejectsCredentials(member)
+                && hasJustRestarted(member, now)
+                && file.members().stream()
+                        .noneMatch(other -> rejectsCredentials(other) && !hasJustRestarted(other, now));
+    }
+
+    private static boolean rejectsCredentials(MemberCase member) {
+        return member.look().failure() == ScrapeFailure.UNAUTHORIZED;
+    }
+
+    private static boolean hasJustRestarted(MemberCase member, Instant now) {
+        Instant refused = member.port().refusedAt();
+        MemberReading accepted = member.page();
+        return refused != null
+                && accepted != null
+                && accepted.askedAt().isBefore(refused)
+                && now.isBefore(refused.plus(TAKES));
     }
 
     /** Whether such a member has had its time to start; never known to be so, but known not to be while it has not. */

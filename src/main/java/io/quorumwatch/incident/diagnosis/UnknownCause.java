@@ -65,6 +65,10 @@ final class UnknownCause {
                 .toList();
         for (Verdict verdict : sorted) {
             MemberCase member = file.member(verdict.subject());
+            String subject = verdict.subject();
+            if (member == null && subject != null && Condition.MEMBER_DOWN.isOf(verdict)) {
+                return Step.of("unknown.departed").with("departed", subject);
+            }
             if (file.runbook().isSelfExplanatory(verdict.condition())) {
                 return Step.about(verdict.condition(), verdict);
             }

@@ -37,6 +37,10 @@ causes:
     summary: A member rejects the agent's scrapes with HTTP 401 or 403.
     explains: [member-down, watcher-blind]
     remedy: Check the credentials for {member} in the agent's configuration, and test them with `quorumwatch check --live FILE`.
+  scrapes-rate-limited:
+    summary: A member rejects the agent's scrapes with HTTP 429. It may still serve other clients.
+    explains: [member-down, watcher-blind]
+    remedy: Exempt the agent from the rate limit of {member} or of its proxy, or find the client that uses up the limit.
   client-certificate-required:
     summary: A member requires a client certificate, and the agent has none that it trusts.
     explains: [member-down, watcher-blind]
@@ -97,7 +101,9 @@ causes:
   split-at-start:
     summary: The members did not all connect when they started, and may have elected several leaders.
     explains: [connectivity, leadership, history, progress, rounds]
-    remedy: Wait one minute for the members to connect. If the {term:cluster} still makes no progress, restart them one at a time.
+    remedy: >-
+      Wait one minute for the members to connect. If the {term:cluster} still makes no progress, restart them one at a time, each only when
+      the previous one responds again.
   network-partition:
     summary: The members respond to the agent but are split into groups that cannot reach each other.
     explains: [member-degraded, connectivity, leadership, history, progress, rounds]
@@ -186,7 +192,8 @@ remedies:
       backup: Wait one minute for one {term:leader} to step down. If none does, save the logs and data of both sides.
       destructive: Then restart {detail.leader} (SIGTERM). Entries that only its side committed are lost.
     - Check that one {term:leader} steps down within a minute.
-  split-at-start.stuck: Restart the members one at a time. The {term:cluster} started split and has not recovered.
+  split-at-start.stuck: >-
+    Restart the members one at a time, each only when the previous one responds again. The {term:cluster} started split and has not recovered.
   member-starved.hidden: >-
     Run `curl -m 5 {url}` on {host}. If it responds at once, a firewall or route is blocking the agent. Otherwise check whether {member}
     is short of CPU or memory (`top`, `vmstat 1`, `dmesg | tail`).
@@ -206,6 +213,7 @@ remedies:
     - if: [detail.reason=unhealthy]
       step: "{member} fails its own health check or accepts no new connections. {log:health|error|timed out}."
     - Check that {member} is running on {host} and that its network is stable (`mtr`).
+  unknown.departed: "{detail.departed} is no longer in the agent's configuration. If that was intended, wait for its conditions to clear."
   unknown.recovering: Wait for the remaining conditions to clear.
   unknown.restored: The agent has just restarted and is checking the evidence again. Read this incident again in 10 seconds.
 
@@ -213,7 +221,14 @@ remedies:
     Check whether {cluster} serves requests. `quorumwatch status {cluster}` shows what is not ready. If its state is stale, make sure that
     the agent's configuration lists every {term:member} and that `quorumwatch check --live FILE` reaches them.
   cluster-not-ready.recovered: The {term:cluster} is ready again. Check the logs of its {term:members} for the time of the outage.
-  certificate-expiring: Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
+  certificate-expiring:
+    - if: [detail.client_certificate]
+      step: >-
+        Renew the agent's own client certificate (`tls.cert-file` of {cluster}) before {detail.expires_at}, or its scrapes will be rejected.
+        Afterwards run `quorumwatch check --live FILE`.
+    - &renew Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
+  certificate-expiring.first:
+    - step: [*renew, "If that one is valid for longer, renew the agent's client certificate (`tls.cert-file`)."]
   crash-loop: To find out why it keeps exiting, {exit-log}.
   connections-failing:
     - if: [detail.failure=tls]
