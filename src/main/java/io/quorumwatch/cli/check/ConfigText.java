@@ -73,7 +73,9 @@ final class ConfigText implements ConfigReport {
 
     @Override
     public void warned(ConfigWarning warning) {
-        out.printf("%nwarning: %s: %s%n", warning.key(), warning.text());
+        out.printf(
+                "%n%s: %s: %s%n",
+                warning.reason().equals(MemberCoverage.NO_LEADER) ? "error" : "warning", warning.key(), warning.text());
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.profile.ProfileMatch;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;
 import java.net.URI;
 import java.nio.file.Path;
@@ -96,10 +98,7 @@ public final class InitCommand implements Callable<Integer> {
             for (MemberConfig member : failed) {
                 if (!finder.isListed(member)) {
                     code = new Complaints(console)
-                            .say(
-                                    member.displayUrl() + ": "
-                                            + explain(detector.firstScrape(member), detector.refusedProfiles(member)),
-                                    ExitCode.FAILED);
+                            .say(member.displayUrl() + ": " + explain(scraper, detector, member), ExitCode.FAILED);
                 }
             }
             // A configuration with only some of the members would have the wrong quorum.
@@ -198,6 +197,17 @@ public final class InitCommand implements Callable<Integer> {
         return new ConfigProblem(argument, 0, "", problem.found(), allowed, problem.nearest()).oneLine();
     }
 
+    private static String explain(OneShotScraper scraper, ProfileDetector detector, MemberConfig member) {
+        for (String profile : ProfileMatch.declarative()) {
+            Look failed = detector.scrape(member, profile);
+            String hint = SetupAdvice.hint(scraper, Profiles.load().profile(profile), failed);
+            if (hint != null) {
+                return (failed.failure() == null ? "" : failed.failure().text(SetupAdvice.error(failed)) + "; ") + hint;
+            }
+        }
+        return explain(detector.firstScrape(member), detector.refusedProfiles(member));
+    }
+
     private static String explain(Look scrape, Set<String> refusedProfiles) {
         ScrapeFailure failure = scrape.failure();
         String credentials = "set --bearer-token-file, or --username and --password-file";
@@ -212,10 +222,13 @@ public final class InitCommand implements Callable<Integer> {
         }
         String advice = switch (failure) {
             case UNAUTHORIZED -> credentials;
-            case TLS, CLOSED -> "check the scheme (http or https), --ca-file, --cert-file and --key-file";
+            case TLS, CLOSED ->
+                SetupAdvice.isNameMismatch(scrape)
+                        ? "set --server-name to a name in the certificate"
+                        : "check the scheme (http or https), --ca-file, --cert-file and --key-file";
             default ->
                 ProfileDetector.reachedServer(failure) ? unknown : "check the URL and that the member is running";
         };
-        return failure.text(scrape.error()) + "; " + advice;
+        return failure.text(SetupAdvice.error(scrape)) + "; " + advice;
     }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:The configuration is valid and, with --live, every scrape succeeded",
-            "1:A discovery file is invalid; with --live: a scrape or discovery failed, or the metrics belong to another profile",
+            "1:A discovery file is invalid; with --live: a scrape or discovery failed, no member leads, or the metrics belong to another profile",
             "2:Invalid command line or configuration"
         })
 public final class LiveCheckCommand extends CheckCommand {
@@ -62,6 +62,9 @@ public final class LiveCheckCommand extends CheckCommand {
             @Override
             public void warned(ConfigWarning warning) {
                 report.warned(warning);
+                if (warning.reason().equals(MemberCoverage.NO_LEADER)) {
+                    failed.incrementAndGet();
+                }
             }
 
             @Override

@@ -32,7 +32,7 @@ public interface LiveLook {
         /** One target was looked at. */
         void looked(TargetLook look);
 
-        /** Reports a finding about a whole cluster that does not fail the check. */
+        /** Reports a finding about a whole cluster. Only a missing leader fails the check. */
         void warned(ConfigWarning warning);
     }
 

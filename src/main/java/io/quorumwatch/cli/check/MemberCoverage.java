@@ -3,19 +3,66 @@ package io.quorumwatch.cli.check;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.cli.console.Counted;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.profile.definition.Profile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares the configured members of a cluster with those that the cluster itself reports. */
 final class MemberCoverage {
 
+    /** The reason of the only warning that fails {@code check --live}. */
+    static final String NO_LEADER = "no_leader";
+
     private MemberCoverage() {}
+
+    /** Also reports a cluster that should have a leader and shows none, unless the leader may be a member that was not read. */
+    static List<ConfigWarning> warnings(
+            ClusterConfig cluster, Profile profile, List<Observation> observed, List<MemberConfig> failed) {
+        List<ConfigWarning> coverage = warnings(cluster.name(), observed, failed);
+        List<MemberReading> voters = observed.stream()
+                .filter(each -> profile.voters().contains(each.member().role()))
+                .map(Observation::reading)
+                .toList();
+        WatchPlan plan = profile.plan(cluster);
+        boolean needsLeader = plan.catalogue().conditions().stream()
+                .anyMatch(condition ->
+                        condition.key().equals(Condition.LEADER_ABSENT.key()) && plan.timing(condition) != null);
+        // Java code may need several scrapes to derive the signal.
+        boolean known = profile.deriver() == null
+                || voters.stream().allMatch(voter -> voter.signals().has(Signal.LEADS));
+        boolean followed = voters.stream().anyMatch(voter -> voter.signals().isTrue(Signal.HEARS_LEADER));
+        boolean othersExist = ListedMember.of(observed).isEmpty() ? countedMembers(voters) > 0 : !coverage.isEmpty();
+        if (!needsLeader
+                || !known
+                || voters.isEmpty()
+                || !failed.isEmpty()
+                || (followed && othersExist)
+                || voters.stream().anyMatch(voter -> voter.signals().isTrue(Signal.LEADS))) {
+            return coverage;
+        }
+        ConfigWarning noLeader = new ConfigWarning(
+                cluster.name(),
+                NO_LEADER,
+                followed
+                        ? "no member leads, although they report a leader; add every member, or correct the profile's signal leads"
+                        : "no member leads; wait for an election, add every member, or correct the profile's signal leads");
+        return Stream.concat(
+                        coverage.stream()
+                                .filter(warning ->
+                                        othersExist || !warning.reason().equals("unwatched_members")),
+                        Stream.of(noLeader))
+                .toList();
+    }
 
     /**
      * Warns of voters that are not watched, and of a member list that cannot be read.
@@ -81,6 +128,13 @@ final class MemberCoverage {
 
     /** The least number of members that exist beside those that were read. */
     private static int otherMembers(List<MemberReading> readings) {
+        boolean ledByAnother = readings.stream().allMatch(each -> each.signals().isFalse(Signal.LEADS))
+                && readings.stream().anyMatch(each -> each.signals().isTrue(Signal.HEARS_LEADER));
+        return Math.max(countedMembers(readings), ledByAnother ? 1 : 0);
+    }
+
+    /** The other members that the readings name or count. */
+    private static int countedMembers(List<MemberReading> readings) {
         Set<String> named = new TreeSet<>();
         readings.forEach(reading -> named.addAll(reading.status().knownIds()));
         named.removeIf(id -> readings.stream().anyMatch(reading -> id.equals(reading.identity())));
@@ -89,8 +143,6 @@ final class MemberCoverage {
                 .mapToInt(each -> (int) each.get(Signal.COMMITTEE_SIZE))
                 .max()
                 .orElse(0);
-        boolean ledByAnother = signals.stream().allMatch(each -> each.isFalse(Signal.LEADS))
-                && signals.stream().anyMatch(each -> each.isTrue(Signal.HEARS_LEADER));
-        return Math.max(Math.max(named.size(), counted - readings.size()), ledByAnother ? 1 : 0);
+        return Math.max(named.size(), counted - readings.size());
     }
 }

@@ -170,7 +170,7 @@ final class MemberFinder {
             if (result.failure() == null) {
                 scrapes.add(result);
             } else {
-                errors.put(url(result.member()), result.failure().text(result.error()));
+                errors.put(url(result.member()), result.failure().text(SetupAdvice.error(result)));
             }
         });
         scrapes.sort(Comparator.comparing(scrape -> cluster.members().indexOf(scrape.member())));

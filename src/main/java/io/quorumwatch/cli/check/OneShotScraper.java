@@ -1,31 +1,42 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.CommandVertx;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Parameters;
 import io.quorumwatch.internal.Version;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.MemberListProbe;
+import io.quorumwatch.source.scrape.PageFormat;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ProbeResult;
+import io.quorumwatch.source.scrape.RequestPlan;
 import io.quorumwatch.source.scrape.ScrapeSettings;
 import io.quorumwatch.source.scrape.SingleLooks;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Scrapes members once with the agent's own client. Blocks the calling thread. */
 final class OneShotScraper implements AutoCloseable {
@@ -36,29 +47,122 @@ final class OneShotScraper implements AutoCloseable {
     /** Starting is mostly class loading, which a busy host slows down without limit. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
+    private static final String LOOPBACK = "127.0.0.1";
+
     record Scrape(Look result, Duration took) {}
+
+    private record RequestsOnly(RequestPlan requests) implements LookReader {
+        @Override
+        public Set<String> wantedFamilies() {
+            return Set.of();
+        }
+
+        @Override
+        public PageFormat format() {
+            return PageFormat.NONE;
+        }
+
+        @Override
+        public MemberReading read(Look scrape) {
+            throw new UnsupportedOperationException("the caller reads the responses");
+        }
+    }
 
     private final Vertx vertx = CommandVertx.create();
     private final SystemClock clock = new SystemClock();
+    private boolean warm;
 
     Vertx vertx() {
         return vertx;
     }
 
-    /** Passes each scrape to the consumer, on the calling thread, as soon as it ends. */
+    /** Passes each scrape to the consumer, on the calling thread. A member that times out is scraped once more. */
     void scrape(List<ClusterConfig> clusters, Consumer<Scrape> consumer) {
+        if (!warm) {
+            warm = true;
+            warmUp();
+        }
+        List<Look> timedOut = new ArrayList<>();
+        scrapeOnce(clusters, Profiles.load()::readerFor, scrape -> {
+            if (timedOut(scrape.result())) {
+                timedOut.add(scrape.result());
+            } else {
+                consumer.accept(scrape);
+            }
+        });
+        if (!timedOut.isEmpty()) {
+            scrapeOnce(
+                    clusters.stream()
+                            .map(cluster -> cluster.withMembers(timedOut.stream()
+                                    .filter(scrape -> scrape.watched().equals(cluster.name()))
+                                    .map(Look::member)
+                                    .toList()))
+                            .toList(),
+                    Profiles.load()::readerFor,
+                    consumer);
+        }
+    }
+
+    private static boolean timedOut(Look scrape) {
+        return scrape.failure() == ScrapeFailure.TIMEOUT
+                || scrape.responses().values().stream()
+                        .anyMatch(response -> response.failure() == ScrapeFailure.TIMEOUT);
+    }
+
+    /** Sends only the given requests. */
+    Look request(MemberConfig member, RequestPlan plan) {
+        List<Look> results = new ArrayList<>();
+        scrapeOnce(
+                List.of(new ClusterConfig(
+                        "requests",
+                        "none",
+                        SLACK,
+                        SLACK,
+                        false,
+                        new Parameters(Map.of()),
+                        Map.of(),
+                        List.of(member),
+                        null)),
+                cluster -> new RequestsOnly(plan),
+                scrape -> results.add(scrape.result()));
+        return results.get(0);
+    }
+
+    /** Loads the HTTP client's classes against a server in this process, so that no member's timeout pays for that. */
+    private void warmUp() {
+        HttpServer server = AgentRun.await(
+                vertx.createHttpServer()
+                        .requestHandler(request -> {
+                            var unused = request.response().end("{}");
+                        })
+                        .listen(0, LOOPBACK)
+                        .otherwiseEmpty(),
+                START_TIMEOUT,
+                OneShotScraper::cannotStart);
+        if (server != null) {
+            URI url = URI.create("http://" + LOOPBACK + ":" + server.actualPort() + "/");
+            Look unusedScrape = request(
+                    new MemberConfig("self", "member", url, MemberConfig.Access.PLAIN, null),
+                    new RequestPlan(List.of(new JsonRequest("self", "/", 0, null, Set.of(200), null, false)), "/"));
+            var unused = server.close();
+        }
+    }
+
+    private static CommandFailure cannotStart(Throwable failure) {
+        return CommandFailure.failed("cannot start scraping: "
+                + (failure instanceof TimeoutException ? "timed out; this host may be overloaded" : failure));
+    }
+
+    private void scrapeOnce(
+            List<ClusterConfig> clusters, Function<ClusterConfig, LookReader> readers, Consumer<Scrape> consumer) {
         BlockingQueue<Scrape> ended = new LinkedBlockingQueue<>();
         SingleLooks scrapes = new SingleLooks(
                 clusters,
-                Profiles.load()::readerFor,
+                readers,
                 (result, bytes, took) -> ended.add(new Scrape(result, took)),
                 ScrapeSettings.forVersion(Version.TEXT),
                 clock);
-        String unused = AgentRun.await(
-                vertx.deployVerticle(scrapes),
-                START_TIMEOUT,
-                failure -> CommandFailure.failed("cannot start scraping: "
-                        + (failure instanceof TimeoutException ? "timed out; this host may be overloaded" : failure)));
+        String unused = AgentRun.await(vertx.deployVerticle(scrapes), START_TIMEOUT, OneShotScraper::cannotStart);
         long deadline =
                 clock.nanos() + SingleLooks.longest(clusters).plus(SLACK).toNanos();
         long expected = clusters.stream()

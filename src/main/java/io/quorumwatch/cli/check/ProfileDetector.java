@@ -35,6 +35,7 @@ final class ProfileDetector {
     private final Map<MemberConfig, Detection> detected = new HashMap<>();
     private final Map<MemberConfig, Look> firstScrapes = new HashMap<>();
     private final Map<MemberConfig, Set<String>> refusals = new HashMap<>();
+    private final Map<Map.Entry<MemberConfig, String>, Look> lastScrapes = new HashMap<>();
     private final Set<Attempt> attempted = new HashSet<>();
 
     private ProfileDetector(OneShotScraper scraper) {
@@ -86,6 +87,11 @@ final class ProfileDetector {
         return Objects.requireNonNull(firstScrapes.get(member));
     }
 
+    /** The member's last scrape with this profile; its first scrape if the search ended earlier. */
+    Look scrape(MemberConfig member, String profile) {
+        return lastScrapes.getOrDefault(Map.entry(member, profile), firstScrape(member));
+    }
+
     /** The declarative profiles whose requests the member refused for lack of credentials. */
     Set<String> refusedProfiles(MemberConfig member) {
         return refusals.getOrDefault(member, Set.of());
@@ -117,6 +123,7 @@ final class ProfileDetector {
             Attempt attempt =
                     Objects.requireNonNull(attempts.get(result.member().name()));
             firstScrapes.putIfAbsent(attempt.member(), result);
+            lastScrapes.put(Map.entry(attempt.member(), profile), result);
             if (result.failure() == ScrapeFailure.UNAUTHORIZED
                     && ProfileMatch.declarative().contains(profile)) {
                 refusals.computeIfAbsent(attempt.member(), member -> new TreeSet<>())

@@ -27,6 +27,7 @@ import io.quorumwatch.time.SystemClock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ public final class ScrapedLook implements LiveLook {
         List<MemberConfig> failed = new ArrayList<>();
         for (Scrape scrape : scrapes) {
             Look look = scrape.result();
-            TargetLook report = evaluate(cluster, look, scrape.took());
+            TargetLook report = evaluate(scraper, cluster, look, scrape.took());
             if (report.failure() == null) {
                 succeeded.add(look);
             } else {
@@ -98,7 +99,12 @@ public final class ScrapedLook implements LiveLook {
                 each.member(),
                 (member, report) -> withoutFalseGaps(report, each.reading().signals())));
         cluster.members().stream().map(reports::get).filter(Objects::nonNull).forEach(listener::looked);
-        return MemberCoverage.warnings(cluster.name(), observed, failed);
+        Profile profile = profiles.profile(cluster);
+        List<ConfigWarning> warnings = new ArrayList<>();
+        succeeded.sort(Comparator.comparing(scrape -> scrape.member().name()));
+        succeeded.forEach(scrape -> warnings.addAll(SetupAdvice.version(cluster, profile, scrape)));
+        warnings.addAll(MemberCoverage.warnings(cluster, profile, observed, failed));
+        return warnings;
     }
 
     /**
@@ -122,12 +128,23 @@ public final class ScrapedLook implements LiveLook {
                 report.warning());
     }
 
-    private TargetLook evaluate(ClusterConfig cluster, Look look, Duration took) {
+    private TargetLook evaluate(OneShotScraper scraper, ClusterConfig cluster, Look look, Duration took) {
         String member = look.member().name();
-        if (look.failure() != null) {
-            return new TargetLook(look.watched(), member, took, look.failure().word(), look.error(), List.of());
-        }
         Profile profile = profiles.profile(cluster);
+        if (look.failure() != null) {
+            String hint = SetupAdvice.isNameMismatch(look)
+                    ? "set server-name to a name in the certificate"
+                    : SetupAdvice.hint(scraper, profile, look);
+            return new TargetLook(
+                    look.watched(),
+                    member,
+                    took,
+                    look.failure().word(),
+                    SetupAdvice.error(look),
+                    List.of(),
+                    hint,
+                    null);
+        }
         Explanation explanation = explainerFor(cluster)
                 .explain(cluster.profile(), look.member().role(), profile.json().addTo(look.page(), look.responses()));
         MemberReading reading = profiles.readerFor(cluster).read(look);
@@ -170,7 +187,10 @@ public final class ScrapedLook implements LiveLook {
                 .entrySet().stream()
                         .filter(response -> response.getValue().failure() != null)
                         .map(response -> "request " + response.getKey() + " failed: "
-                                + response.getValue().problem())
+                                + response.getValue().problem()
+                                + (response.getValue().explanation() == null
+                                        ? ""
+                                        : ": \"" + response.getValue().explanation() + "\""))
                         .collect(Collectors.joining(", "));
         return failed.isEmpty() ? null : failed;
     }
@@ -190,7 +210,8 @@ public final class ScrapedLook implements LiveLook {
                 report.error(),
                 detection == null ? report.missing() : List.of(),
                 detection == null
-                        ? "check the profile and URL, or wait until the member has started"
+                        ? Objects.requireNonNullElse(
+                                report.hint(), "check the profile and URL, or wait until the member has started")
                         : hint(mismatch, detection),
                 report.warning());
     }

@@ -28,9 +28,9 @@ import software.amazon.smithy.jmespath.JmespathException;
  * @param sources by {@link JsonSource#name()}
  * @param peers the peers tables, including those that are read from metrics
  */
-public record JsonSources(RequestPlan plan, Map<String, JsonSource> sources, List<PeerTable> peers) {
+public record JsonSources(RequestPlan plan, Map<String, JsonSource> sources, List<PeerTable> peers, SetupChecks setup) {
 
-    public static final JsonSources NONE = new JsonSources(RequestPlan.NONE, Map.of(), List.of());
+    public static final JsonSources NONE = new JsonSources(RequestPlan.NONE, Map.of(), List.of(), SetupChecks.NONE);
 
     public JsonSources {
         sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));

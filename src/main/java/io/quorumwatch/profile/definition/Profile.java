@@ -187,6 +187,9 @@ public record Profile(
             identity.places().forEach(place -> families.add(place.family()));
         }
         json.peers().forEach(table -> families.addAll(table.rows().families()));
+        if (json.setup().version() != null) {
+            families.add(json.setup().version().place().family());
+        }
         families.removeIf(JsonSource::isName);
         return families;
     }

@@ -86,7 +86,8 @@ public final class ProfileFile {
                 new JsonSources(
                         new RequestPlan(requests.requests(), path),
                         requests.sources(),
-                        PeersParser.parse(layers.last("peers"), requests)));
+                        PeersParser.parse(layers.last("peers"), requests),
+                        SetupChecks.parse(layers, requests)));
     }
 
     /** The path of a member's URL unless it is configured. */

@@ -28,6 +28,8 @@ public record ProfileLayer(
                 "requests",
                 "peers",
                 "topology",
+                "version",
+                "setup-hints",
                 "parameters",
                 "deriver",
                 "signals",

@@ -52,14 +52,11 @@ final class RequestParser {
         if (needsCredentials && !node.has("every")) {
             throw node.invalid("needs-credentials without every", "a background request, because it may be left out");
         }
-        long port = node.has("port") ? node.get("port").wholeNumber() : 0;
-        if (node.has("port") && (port < 1 || port > MAX_PORT)) {
-            throw node.get("port").invalid("a port from 1 to " + MAX_PORT);
-        }
+
         return new JsonRequest(
                 name,
                 ProfileFile.path(node.get("path")),
-                (int) port,
+                port(node),
                 node.has("body") ? body(node.get("body")) : null,
                 node.has("statuses")
                         ? node.get("statuses").nonEmpty().items().stream()
@@ -68,6 +65,15 @@ final class RequestParser {
                         : Set.of(200),
                 node.has("every") ? age(node.get("every")) : null,
                 needsCredentials);
+    }
+
+    /** The {@code port} of a mapping; 0 if it has none. */
+    static int port(ProfileNode node) {
+        long port = node.has("port") ? node.get("port").wholeNumber() : 0;
+        if (node.has("port") && (port < 1 || port > MAX_PORT)) {
+            throw node.get("port").invalid("a port from 1 to " + MAX_PORT);
+        }
+        return (int) port;
     }
 
     private static String body(ProfileNode node) {
@@ -119,9 +125,8 @@ final class RequestParser {
                 new JsonSource(requestOf(entry), !entry.has("field") && !entry.has("query"), field(entry), false));
     }
 
-    /** Registers the id that an entry selects, and returns the name of its sample. */
-    String id(ProfileNode entry) {
-        entry.allowOnly("request", "field", "query");
+    /** Registers the text that an entry selects, and returns the name of its sample. */
+    String text(ProfileNode entry) {
         return register(
                 new JsonSource(requestOf(entry), false, field(entry.has("query") ? entry : entry.get("field")), true));
     }

@@ -166,7 +166,8 @@ final class Sources {
         List<IdentityRule.Place> places = new ArrayList<>();
         for (ProfileNode entry : list.items()) {
             if (entry.has("request")) {
-                places.add(new IdentityRule.Place(requests.id(entry), JsonSource.ID));
+                entry.allowOnly("request", "field", "query");
+                places.add(new IdentityRule.Place(requests.text(entry), JsonSource.ID));
                 continue;
             }
             entry.allowOnly("metric", "label");

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +119,7 @@ final class ClusterPeers {
         member.report = PeerReport.of(
                 profile.json().peers(), scrape, page, member.signals.isTrue(Signal.LEADS), member.tookOver);
         Follower leader = links.leader(now);
-        List<MemberStatus.Peer> own = member.report.members();
+        List<MemberStatus.Peer> own = withLeader(name, member, member.report.members());
         if (own != null && (listed == null || member.equals(leader))) {
             listed = own;
         }
@@ -126,6 +127,24 @@ final class ClusterPeers {
             signals.set(Signals.PROVEN_LAG, provenLag(scrape, member, leader, staleIndex));
         }
         return new Result(links(name, member, signals, now), own == null ? listed : own);
+    }
+
+    /** Some leaders list only their followers. The leader is not added where it may be listed under an id that we do not know. */
+    private @Nullable List<MemberStatus.Peer> withLeader(
+            String name, Follower member, @Nullable List<MemberStatus.Peer> list) {
+        if (list == null
+                || !member.signals.isTrue(Signal.LEADS)
+                || member.signals.get(Signal.COMMITTEE_SIZE) <= list.size()) {
+            return list;
+        }
+        Set<String> ids = list.stream().map(MemberStatus.Peer::id).collect(Collectors.toSet());
+        boolean comparable = names.identityOf(name) != null
+                || members.keySet().stream().map(this::idOf).anyMatch(ids::contains);
+        return !comparable || ids.contains(idOf(name))
+                ? list
+                : Stream.concat(list.stream(), Stream.of(new MemberStatus.Peer(idOf(name), idOf(name), false)))
+                        .sorted(Comparator.comparing(MemberStatus.Peer::id))
+                        .toList();
     }
 
     /** Followers can stay connected to a leader that has stepped down. Only a higher term shows that they have another. */

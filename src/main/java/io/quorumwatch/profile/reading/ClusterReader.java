@@ -177,15 +177,22 @@ public final class ClusterReader implements LookReader {
             if (known != null && look.failure().provesProcessGone()) {
                 known.gone();
             }
-            return MemberReading.failed(
+            return new MemberReading(
                     look.watched(),
                     member,
                     role,
                     look.askedAt(),
                     look.answeredAt(),
                     look.failure(),
+                    look.extra(),
+                    false,
+                    Signals.NONE,
+                    Map.of(),
+                    null,
+                    null,
+                    null,
                     look.error(),
-                    look.extra());
+                    look.explanation());
         }
         PageIndex page = PageIndex.of(profile.json().addTo(look.page(), look.responses()), network);
         String other = Signature.otherProfile(signatures, profile.deriver(), page);

@@ -19,9 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param status the HTTP status; 0 if there was no response
  * @param json a missing node if the request failed or the body is not JSON
  * @param failure why the response cannot be read; null if it can
+ * @param explanation as {@link Look#explanation()}
  */
 public record JsonResponse(
-        int status, JsonNode json, @Nullable ScrapeFailure failure) {
+        int status,
+        JsonNode json,
+        @Nullable ScrapeFailure failure,
+        @Nullable String explanation) {
 
     private static final int MAX_DEPTH = 100;
 
@@ -33,6 +37,10 @@ public record JsonResponse(
                     .build())
             .reader()
             .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    public JsonResponse(int status, JsonNode json, @Nullable ScrapeFailure failure) {
+        this(status, json, failure, null);
+    }
 
     /** A response with an accepted status. Its body may be empty or text, since a profile may read the status alone. */
     public static JsonResponse of(int status, ByteBuffer body) {

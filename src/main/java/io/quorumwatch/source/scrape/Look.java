@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param body the page as it was written; null when there is none, and where nobody keeps pages ({@link ScrapeSettings#keptBytes})
  * @param probe the latest completed probe of the member; null before the first
  * @param responses the latest response to each of the profile's JSON requests, by name; empty when the scrape failed
+ * @param explanation the server's own text for an error status, as one short line without our credentials; null if it gave none
  */
 public record Look(
         String watched,
@@ -34,10 +35,27 @@ public record Look(
         boolean extra,
         @Nullable ByteBuffer body,
         @Nullable ProbeResult probe,
-        Map<String, JsonResponse> responses) {
+        Map<String, JsonResponse> responses,
+        @Nullable String explanation) {
 
     public Look {
         responses = Map.copyOf(responses);
+    }
+
+    /** A scrape without an explanation. */
+    public Look(
+            String watched,
+            MemberConfig member,
+            Instant askedAt,
+            Instant answeredAt,
+            @Nullable ScrapeFailure failure,
+            @Nullable String error,
+            Page page,
+            boolean extra,
+            @Nullable ByteBuffer body,
+            @Nullable ProbeResult probe,
+            Map<String, JsonResponse> responses) {
+        this(watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, responses, null);
     }
 
     /** A scrape without JSON requests. */
@@ -83,11 +101,29 @@ public record Look(
 
     /** A copy that carries the given probe. */
     public Look withProbe(@Nullable ProbeResult latest) {
-        return new Look(watched, member, askedAt, answeredAt, failure, error, page, extra, body, latest, responses);
+        return new Look(
+                watched,
+                member,
+                askedAt,
+                answeredAt,
+                failure,
+                error,
+                page,
+                extra,
+                body,
+                latest,
+                responses,
+                explanation);
     }
 
     /** A copy that carries the given responses. */
     public Look withResponses(Map<String, JsonResponse> others) {
-        return new Look(watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, others);
+        return new Look(
+                watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, others, explanation);
+    }
+
+    Look withExplanation(@Nullable String text) {
+        return new Look(
+                watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, responses, text);
     }
 }

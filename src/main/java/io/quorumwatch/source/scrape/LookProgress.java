@@ -40,6 +40,13 @@ final class LookProgress {
     private boolean lacksBody;
     private int requests;
 
+    /** Set while the body of an error response is read, which can no longer change the outcome. */
+    @Nullable
+    LookError refusal;
+
+    @Nullable
+    ByteBuffer errorBody;
+
     /** Null when the member shows a page. */
     private final @Nullable Conversation conversation;
 
@@ -173,7 +180,8 @@ final class LookProgress {
     }
 
     /** The page as it was written; null when it was not kept as a whole. */
-    private @Nullable ByteBuffer body() {
+    @Nullable
+    ByteBuffer body() {
         if (bodies.size() < 2) {
             return bodies.isEmpty() ? null : bodies.get(0);
         }

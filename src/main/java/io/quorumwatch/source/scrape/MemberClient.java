@@ -8,10 +8,14 @@ import io.quorumwatch.time.AgentClock;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +57,7 @@ final class MemberClient {
 
     private boolean stopped;
     private boolean everAnswered;
+    private MultiMap sent = MultiMap.caseInsensitiveMultiMap();
     private @Nullable LookProgress look;
 
     private MemberClient(
@@ -210,13 +215,19 @@ final class MemberClient {
     }
 
     private void answered(Connector.Opened opened, LookProgress asking, int request, HttpClientResponse response) {
+        sent = response.request().headers();
         ScrapeFailure refusal = intakes.refusal(response.statusCode());
         if (refusal != null) {
             asking.refused(response.statusCode());
             if (inquiry != null) {
                 inquiry.refused(response.statusCode(), response.getHeader("Retry-After"));
             }
-            failed(asking, LookError.refused(refusal, response, mayWantTls()));
+            LookError error = LookError.refused(refusal, response, mayWantTls());
+            if (refusal == ScrapeFailure.BAD_STATUS && inquiry == null) {
+                readErrorBody(asking, request, response, error);
+            } else {
+                failed(asking, error);
+            }
             return;
         }
         everAnswered = true;
@@ -240,6 +251,31 @@ final class MemberClient {
             }
         });
         tap(opened.bodies(), asking, request, intake);
+    }
+
+    private void readErrorBody(LookProgress asking, int request, HttpClientResponse response, LookError error) {
+        asking.refusal = error;
+        Buffer body = Buffer.buffer();
+        response.handler(chunk -> {
+            if (body.length() + chunk.length() > ErrorBody.MAX_BYTES) {
+                giveUp(asking, request, error);
+            } else {
+                body.appendBuffer(chunk);
+            }
+        });
+        response.endHandler(ignored -> {
+            if (isWaiting(asking, request)) {
+                asking.errorBody = ByteBuffer.wrap(body.getBytes());
+                failed(asking, error);
+            }
+        });
+    }
+
+    /** The server's explanation in the latest response, which had an error status. */
+    @Nullable
+    String explanation(LookProgress ended) {
+        ByteBuffer body = ended.errorBody == null ? ended.body() : ended.errorBody;
+        return body == null ? null : ErrorBody.explanation(body, text -> target.scrub(text, sent));
     }
 
     /** Has the page read where it lies, if that is possible; else it comes through the response's handler. */
@@ -286,7 +322,7 @@ final class MemberClient {
      * failure of the member; the look tries once more on a new connection.
      */
     private void failed(LookProgress failing, LookError error) {
-        if (failing.takeRetry(error.reason())) {
+        if (failing.refusal == null && failing.takeRetry(error.reason())) {
             // What is still to come of this request is nobody's.
             int unused = failing.nextRequest();
             closeConnection();
@@ -305,7 +341,9 @@ final class MemberClient {
         }
         closeConnection();
         boolean isAnothers = ending.isAnswered() && PageFormat.isAnothers(ending.status(), error.reason());
-        LookError told = isAnothers ? new LookError(ScrapeFailure.BAD_STATUS, "status " + ending.status()) : error;
+        LookError told = isAnothers
+                ? new LookError(ScrapeFailure.BAD_STATUS, "status " + ending.status())
+                : Objects.requireNonNullElse(ending.refusal, error);
         if (ending.stands(told.reason())) {
             listener.ended(ending, null, ending.page(page));
         } else {

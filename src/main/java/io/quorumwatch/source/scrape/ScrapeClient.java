@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
@@ -69,6 +70,7 @@ final class ScrapeClient {
         }
     }
 
+    private static final int FIRST_ERROR_STATUS = 400;
     private static final ByteBuffer NO_METRICS = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
     private final Factory shared;
@@ -234,10 +236,16 @@ final class ScrapeClient {
                 problem = new LookError(ScrapeFailure.BAD_STATUS, "status " + progress.status());
             }
             Look ended = progress.look(shared.cluster, member, shared.clock.wall(), problem, page);
+            // The body of a 401 or 403 is not read: it is the most likely to repeat a credential in a form that we
+            // would miss.
+            if (ended.failure() == ScrapeFailure.BAD_STATUS && progress.status() >= FIRST_ERROR_STATUS) {
+                ended = ended.withExplanation(client.explanation(progress));
+            }
             if (request != null) {
                 response = problem == null
                         ? JsonResponse.of(progress.status(), Objects.requireNonNullElse(ended.body(), NO_METRICS))
-                        : JsonResponse.failed(progress.status(), problem.reason());
+                        : new JsonResponse(
+                                progress.status(), MissingNode.getInstance(), problem.reason(), ended.explanation());
             }
             if (isAwaited) {
                 isAwaited = false;
@@ -256,15 +264,17 @@ final class ScrapeClient {
             }
             ScrapeFailure failure = Objects.requireNonNull(failed.failure());
             return new Look(
-                    shared.cluster,
-                    member,
-                    failed.askedAt(),
-                    shared.clock.wall(),
-                    otherPort && failure.provesProcessGone() ? ScrapeFailure.UNREACHABLE : failure,
-                    "request " + request.name() + ": " + Objects.requireNonNullElse(failed.error(), failure.word()),
-                    Page.EMPTY,
-                    failed.extra(),
-                    null);
+                            shared.cluster,
+                            member,
+                            failed.askedAt(),
+                            shared.clock.wall(),
+                            otherPort && failure.provesProcessGone() ? ScrapeFailure.UNREACHABLE : failure,
+                            "request " + request.name() + ": "
+                                    + Objects.requireNonNullElse(failed.error(), failure.word()),
+                            Page.EMPTY,
+                            failed.extra(),
+                            null)
+                    .withExplanation(failed.explanation());
         }
 
         @Override
