@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -199,7 +200,7 @@ public final class Agent extends VerticleBase {
      * {@link #reload(AgentConfig, WebConfig)}.
      */
     public Future<Void> reload(AgentConfig next) {
-        return reload(next, web);
+        return applyReload(next, null);
     }
 
     /**
@@ -211,9 +212,14 @@ public final class Agent extends VerticleBase {
      * @return fails when the certificate cannot be read, and then nothing has changed
      */
     public Future<Void> reload(AgentConfig next, WebConfig nextWeb) {
+        return applyReload(next, Objects.requireNonNull(nextWeb));
+    }
+
+    private Future<Void> applyReload(AgentConfig next, @Nullable WebConfig nextWeb) {
         return OnContext.run(
                 context,
-                () -> started.compose(begun -> ifServing(() -> face.change(nextWeb)))
+                () -> started.compose(begun ->
+                                ifServing(() -> nextWeb == null ? Future.succeededFuture() : face.change(nextWeb)))
                         .compose(changed -> {
                             sayWhatNeedsRestart(next, nextWeb);
                             http.reload(next);
@@ -238,9 +244,9 @@ public final class Agent extends VerticleBase {
                 .compose(found -> inForce.isAsked(next) ? inForce.apply(found) : inForce.applied());
     }
 
-    private void sayWhatNeedsRestart(AgentConfig next, WebConfig nextWeb) {
+    private void sayWhatNeedsRestart(AgentConfig next, @Nullable WebConfig nextWeb) {
         List<String> keys = new ArrayList<>(atStart.needingRestart(next));
-        if ((web.tls() == null) != (nextWeb.tls() == null)) {
+        if (nextWeb != null && (web.tls() == null) != (nextWeb.tls() == null)) {
             keys.add("http.web-config-file");
         }
         keys.forEach(key -> logger.atWarn().addKeyValue("key", key).log("setting_needs_restart"));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
@@ -14,9 +16,12 @@ import io.quorumwatch.testing.process.MetricsPage;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
+import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -63,6 +68,42 @@ class AgentsVertxTest {
                         .get("/metrics")
                         .status())
                 .isEqualTo(401);
+    }
+
+    @Test
+    void aReloadWithoutWebConfigurationKeepsTheLatestUsers(Vertx vertx) throws Exception {
+        Path file = configuration(vertx, "listen: '127.0.0.1:0', web-config-file: web.yaml");
+        WebConfig revoked = users(file, "old");
+        Agent agent = Agents.fromFile(file);
+        assertThat(await(vertx.deployVerticle(agent))).isNotNull();
+        AgentConfig config = Agents.loadConfig(file);
+        WebConfig rotated = users(file, "new");
+        assertThat(rotated).isNotEqualTo(revoked);
+
+        var unused = await(agent.reload(config, rotated).compose(done -> agent.reload(config)));
+
+        assertThat(status(agent, "old")).isEqualTo(401);
+        assertThat(status(agent, "new")).isEqualTo(200);
+    }
+
+    private WebConfig users(Path configuration, String password) throws Exception {
+        String hash = BCrypt.withDefaults().hashToString(4, password.toCharArray());
+        Files.writeString(directory.resolve("web.yaml"), "basic_auth_users: {user: '" + hash + "'}");
+        return Agents.loadWebConfig(Agents.loadConfig(configuration));
+    }
+
+    private static int status(Agent agent, String password) throws Exception {
+        var connection = (HttpURLConnection)
+                URI.create("http://" + agent.listen() + "/livez").toURL().openConnection();
+        connection.setReadTimeout((int) Waiting.LIMIT.toMillis());
+        connection.setRequestProperty(
+                "Authorization",
+                "Basic " + Base64.getEncoder().encodeToString(("user:" + password).getBytes(StandardCharsets.UTF_8)));
+        try {
+            return connection.getResponseCode();
+        } finally {
+            connection.disconnect();
+        }
     }
 
     private Path configuration(Vertx vertx, String http) throws Exception {
