@@ -65,6 +65,11 @@ public final class Deliveries {
         rank = position;
     }
 
+    /** Adds the receipts of another agent at once, because some qualify others. */
+    synchronized void addAll(Map<String, List<Instant>> others) {
+        others.forEach(this::add);
+    }
+
     synchronized void add(String receiver, List<Instant> times) {
         receipts.put(
                 receiver,

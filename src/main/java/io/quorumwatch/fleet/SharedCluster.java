@@ -112,7 +112,7 @@ final class SharedCluster {
         assign(live, entries, nanos);
         Map<String, Opinion> peers = new LinkedHashMap<>();
         entries.forEach((agent, entry) -> {
-            entry.receipts().forEach(deliveries::add);
+            deliveries.addAll(entry.receipts());
             if (entry.opinion() != null) {
                 peers.put(agent, entry.opinion());
             }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The alerts that one receiver should have and what it has accepted of them. Every change goes to the store. */
 final class AlertTable {
@@ -23,6 +25,8 @@ final class AlertTable {
     private static final int MAX_RESOLUTIONS = 4;
 
     private static final List<Audience> AUDIENCES = List.of(Audience.values());
+
+    private static final Logger logger = LoggerFactory.getLogger(AlertTable.class);
 
     private final Map<String, Map<String, Delivery>> byAlias = new LinkedHashMap<>();
     private final Receiver receiver;
@@ -65,6 +69,21 @@ final class AlertTable {
             return channels.isEmpty() ? null : channels;
         });
         store.remove(delivery.stored(receiver).key());
+    }
+
+    /** Gives up a resolution that the receiver has not accepted. */
+    void drop(Delivery delivery, String reason) {
+        logDropped(delivery.alert, receiver.server(), reason);
+        remove(delivery);
+    }
+
+    static void logDropped(Alert alert, String server, String reason) {
+        logger.atWarn()
+                .addKeyValue("cluster_id", alert.cluster())
+                .addKeyValue("incident", alert.content().id())
+                .addKeyValue("receiver", server)
+                .addKeyValue("error", reason)
+                .log("resolution_dropped");
     }
 
     /** Makes the cluster's alerts match the latest state of its incident. New ones are not sent before {@code heldUntilNanos}. */
@@ -115,6 +134,7 @@ final class AlertTable {
         if (delivery == null) {
             delivery = new Delivery(channel, next);
             delivery.heldUntilNanos = heldUntilNanos;
+            delivery.untried = true;
             delivery.destination = destination;
             delivery.revisedNanos = nanos.getAsLong();
         } else if (!delivery.isPending() && !next.resolved() && receipts.contradict(delivery.alert, incident)) {
@@ -158,7 +178,13 @@ final class AlertTable {
             if (before.revision() == delivery.delivered) {
                 delivery.revisedNanos = delivery.updatedNanos;
             }
-            delivery.clearFailures();
+            // A failing message must not regain the first place with every change of its text.
+            if (delivery.rejection != null
+                    || before.severity() != next.severity()
+                    || before.resolved() != next.resolved()) {
+                delivery.clearFailures();
+            }
+            delivery.dueNanos = 0;
         }
         save(delivery);
     }
@@ -239,7 +265,8 @@ final class AlertTable {
         List<Delivery> unseen = of(alias).stream()
                 .filter(each -> each.alert.resolved() && !each.opened)
                 .toList();
-        unseen.subList(0, Math.max(0, unseen.size() - MAX_RESOLUTIONS)).forEach(this::remove);
+        unseen.subList(0, Math.max(0, unseen.size() - MAX_RESOLUTIONS))
+                .forEach(each -> drop(each, "too many later incidents are waiting"));
     }
 
     /**

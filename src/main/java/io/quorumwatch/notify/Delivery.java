@@ -22,6 +22,9 @@ final class Delivery {
     /** Whether it was sent with a routing key that has since been replaced. Only its resolution is sent. */
     boolean retired;
 
+    /** Whether it is new in this run, and this agent has neither tried to send it nor been kept from that by a failure. */
+    boolean untried;
+
     long revisedNanos;
     long updatedNanos;
 
@@ -37,6 +40,8 @@ final class Delivery {
 
     /** Consecutive failures that this message may have caused. */
     int failures;
+
+    long failedNanos;
 
     @Nullable
     String rejection;
@@ -57,7 +62,7 @@ final class Delivery {
 
     StoredAlert stored(Receiver receiver) {
         return new StoredAlert(
-                receiver.key(), receiver.source(), channel, alert, delivered, opened, destination, retired);
+                receiver.id(), receiver.source(), channel, alert, delivered, opened, destination, retired);
     }
 
     boolean isPending() {

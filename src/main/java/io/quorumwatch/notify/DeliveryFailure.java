@@ -18,9 +18,9 @@ final class DeliveryFailure extends Exception {
 
     /** What the failure says about the message. */
     enum Scope {
-        /** The receiver is unreachable, overloaded or refuses the credentials, so any message would fail. */
+        /** The receiver is unreachable, so it has not seen the message. */
         RECEIVER,
-        /** The message may be the reason, as with a timeout or an internal error. */
+        /** The message may be the reason, as with a timeout or any other error status. */
         UNCERTAIN,
         /** The receiver refuses this message. */
         REJECTED

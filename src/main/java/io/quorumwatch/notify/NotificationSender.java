@@ -120,7 +120,7 @@ final class NotificationSender {
         busy = true;
         inFlight = transport.resolve(receiver).transform(resolved -> {
             if (resolved.failed()) {
-                return finish(next == null ? Outcome.PROBED : Outcome.FAILED, resolved.cause());
+                return finish(next == null ? Outcome.PROBED : Outcome.FAILED, resolved.cause(), true);
             }
             Destination destination = resolved.result();
             Notification current = use(destination) ? outbox.next() : next;
@@ -180,15 +180,14 @@ final class NotificationSender {
     private Future<Void> record(Notification notification, @Nullable Throwable error) {
         if (error == null) {
             outbox.delivered(notification);
-        } else if (error instanceof DeliveryFailure failed && failed.scope() == Scope.REJECTED) {
-            outbox.rejected(notification, String.valueOf(failed.getMessage()));
-        } else if (error instanceof DeliveryFailure failed && failed.scope() == Scope.UNCERTAIN) {
-            outbox.failed(notification);
         }
-        return finish(error == null ? Outcome.DELIVERED : Outcome.FAILED, error);
+        // A backoff before the overtaking message would let a receiver recover in between, and so lose the resolution.
+        boolean overtaken = error instanceof DeliveryFailure failed
+                && outbox.failed(notification, failed.scope(), String.valueOf(failed.getMessage()));
+        return finish(error == null ? Outcome.DELIVERED : Outcome.FAILED, error, !overtaken);
     }
 
-    private Future<Void> finish(Outcome outcome, @Nullable Throwable error) {
+    private Future<Void> finish(Outcome outcome, @Nullable Throwable error, boolean mayWait) {
         Duration delay = receiver.minInterval();
         if (error == null || (error instanceof DeliveryFailure failed && failed.scope() == Scope.REJECTED)) {
             track(null);
@@ -196,7 +195,7 @@ final class NotificationSender {
         } else {
             track(error);
             Duration requested = error instanceof DeliveryFailure response ? response.retryAfter() : Duration.ZERO;
-            delay = Collections.max(List.of(delay, backoff, requested));
+            delay = Collections.max(List.of(delay, mayWait ? backoff : delay, requested));
             backoff = Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
         }
         if (!stopped) {

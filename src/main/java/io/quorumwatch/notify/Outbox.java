@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
+import io.quorumwatch.notify.DeliveryFailure.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,9 +11,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Chooses which difference between an {@link AlertTable} and its receiver is sent next, and records the outcome. */
 final class Outbox {
@@ -31,13 +31,11 @@ final class Outbox {
 
     private static final int MAX_BATCH = 64;
 
-    /** A message that may have caused this many failures in a row lets the others go first. */
+    /** A message that may have caused this many failures in a row lets the others go first, and takes turns with its like. */
     private static final int ATTEMPTS_PER_TURN = 3;
 
-    private static final Logger logger = LoggerFactory.getLogger(Outbox.class);
-
-    private static final Comparator<Delivery> MOST_URGENT_FIRST = Comparator.comparingInt(
-                    (Delivery each) -> each.failures / ATTEMPTS_PER_TURN)
+    private static final Comparator<Delivery> MOST_URGENT_FIRST = Comparator.comparingLong(
+                    (Delivery each) -> each.failures < ATTEMPTS_PER_TURN ? -1 : each.failedNanos)
             .thenComparing(each -> each.alert.resolved())
             .thenComparing(each -> each.alert.severity(), Comparator.reverseOrder())
             .thenComparing(each -> each.opened != each.alert.resolved())
@@ -47,6 +45,12 @@ final class Outbox {
     private final Receipts receipts;
     private final AlertTable table;
     private final DeliveryContext shared;
+
+    /** The message for which the latest request sends an earlier resolution first. */
+    private @Nullable Delivery waiting;
+
+    /** The same message, once that resolution has had its last attempt. */
+    private @Nullable Delivery overtaking;
 
     Outbox(Receiver receiver, DeliveryContext shared) {
         this.receiver = receiver;
@@ -71,9 +75,13 @@ final class Outbox {
         if (receiver.kind() == Kind.ALERTMANAGER) {
             return due.isEmpty() ? null : render(batch(due), now);
         }
+        waiting = null;
+        if (overtaking != null && due.contains(overtaking) && isThisAgentsTurn(overtaking, nanos)) {
+            return render(List.of(overtaking), now);
+        }
         for (Delivery each : due) {
-            if (isThisAgentsTurn(each, nanos)) {
-                return render(List.of(afterEarlierResolution(each, nanos, now)), now);
+            if (isCurrent(each) && isThisAgentsTurn(each, nanos)) {
+                return render(List.of(afterEarlierResolution(each)), now);
             }
         }
         return null;
@@ -107,28 +115,59 @@ final class Outbox {
                         .toList();
     }
 
-    /** Completes the delivery if another agent has made it. */
+    /** Completes the delivery if another agent has made it, and drops it if it is not needed. */
     private boolean isThisAgentsTurn(Delivery delivery, long nanos) {
         if (delivery.retired) {
             return true;
         }
-        if (receipts.covers(delivery.alert)) {
-            complete(delivery, delivery.alert, false);
+        if (settleByReceipts(delivery)) {
             return false;
         }
         if (delivery.standbySinceNanos == null) {
             delivery.standbySinceNanos = nanos;
         }
-        return nanos - delivery.standbySinceNanos
-                >= shared.gate().standbyDelay(delivery.alert.cluster()).toNanos();
+        if (nanos - delivery.standbySinceNanos
+                < shared.gate().standbyDelay(delivery.alert.cluster()).toNanos()) {
+            return false;
+        }
+        if (resolvesNothing(delivery)) {
+            table.drop(delivery, "the alert was never sent");
+            return false;
+        }
+        return true;
     }
 
-    /** A webhook's incidents share the deduplication key, so a resolution must not arrive after the next incident. */
-    private Delivery afterEarlierResolution(Delivery delivery, long nanos, Instant now) {
+    private boolean settleByReceipts(Delivery delivery) {
+        if (!receipts.covers(delivery.alert)) {
+            return false;
+        }
+        if (receipts.skipped(delivery.alert)) {
+            table.drop(delivery, "another agent has sent a later incident");
+        } else {
+            complete(delivery, delivery.alert, false);
+        }
+        return true;
+    }
+
+    /**
+     * An agent that has died may have opened the alert without leaving a receipt. A webhook therefore gets the resolution while an agent is
+     * missing, and PagerDuty, which ignores an unknown key, always gets it.
+     */
+    private boolean resolvesNothing(Delivery delivery) {
+        return delivery.untried
+                && delivery.alert.resolved()
+                && (receiver.kind() == Kind.SLACK
+                        || (receiver.kind() == Kind.WEBHOOK && shared.gate().missingAgents() == null))
+                && !receipts.announced(delivery.alert);
+    }
+
+    /** A webhook's incidents share the deduplication key, so a resolution cannot follow the next incident, and is always tried before it. */
+    private Delivery afterEarlierResolution(Delivery delivery) {
         for (Delivery earlier : resolutionsBefore(delivery)) {
-            if (receipts.covers(earlier.alert)) {
-                complete(earlier, earlier.alert, false);
-            } else if (isDue(earlier, nanos, now) && earlier.failures < ATTEMPTS_PER_TURN) {
+            if (resolvesNothing(earlier)) {
+                table.drop(earlier, "the alert was never sent");
+            } else if (!settleByReceipts(earlier)) {
+                waiting = delivery;
                 return earlier;
             }
         }
@@ -158,6 +197,7 @@ final class Outbox {
             Alert alert = each.alert;
             boolean opened = each.opened || receipts.open(alert.content(), alert.audience()) != null;
             alerts.put(each, alert);
+            each.untried = false;
             bodies.add(JsonText.of(receiver.format().render(alert, !opened, shared.context(alert), now)));
         }
         Delivery first = deliveries.get(0);
@@ -165,6 +205,7 @@ final class Outbox {
     }
 
     void delivered(Notification notification) {
+        overtaking = null;
         // The receiver works, so messages that had lost their turn get one more attempt in their proper place.
         table.all().stream()
                 .filter(each -> each.rejection == null)
@@ -180,6 +221,7 @@ final class Outbox {
         boolean first = delivery.delivered != sent.revision();
         delivery.delivered = sent.revision();
         delivery.opened = !sent.resolved();
+        delivery.untried = false;
         delivery.standbySinceNanos = null;
         delivery.clearFailures();
         List<Delivery> cluster = table.of(sent.alias());
@@ -187,8 +229,10 @@ final class Outbox {
             receipts.add(sent, sentHere);
         }
         receipts.confirm(cluster);
-        if (!sent.resolved() && !delivery.alert.resolved()) {
-            resolutionsBefore(delivery).forEach(table::remove);
+        for (Delivery earlier : resolutionsBefore(delivery)) {
+            if (sentHere || !settleByReceipts(earlier)) {
+                table.drop(earlier, "a later incident could not wait for it");
+            }
         }
         boolean repeats = receiver.kind() == Kind.ALERTMANAGER && !delivery.isPending();
         if (repeats) {
@@ -207,13 +251,26 @@ final class Outbox {
                         .anyMatch(each -> !each.alert.resolved() && each.alert.audience() == ended.alert.audience());
     }
 
-    /** Records a failure that the message itself may have caused. */
-    void failed(Notification notification) {
-        notification.alerts().keySet().forEach(each -> each.failures++);
+    /** Records a failure. Returns whether a message that has waited for this one goes next, without a backoff. */
+    boolean failed(Notification notification, Scope scope, String reason) {
+        if (scope == Scope.REJECTED) {
+            rejected(notification, reason);
+        } else {
+            table.all().forEach(each -> each.untried = false);
+        }
+        overtaking = null;
+        for (Delivery each : scope == Scope.RECEIVER
+                ? Set.<Delivery>of()
+                : notification.alerts().keySet()) {
+            each.failures += scope == Scope.UNCERTAIN ? 1 : 0;
+            each.failedNanos = shared.nanos();
+            overtaking = each.failures >= ATTEMPTS_PER_TURN ? waiting : null;
+        }
+        return overtaking != null;
     }
 
     /** Puts the message aside for a while, unless it has changed meanwhile. */
-    void rejected(Notification notification, String reason) {
+    private void rejected(Notification notification, String reason) {
         notification.alerts().forEach((delivery, sent) -> {
             if (!isCurrent(delivery) || delivery.alert.revision() != sent.revision()) {
                 return;
@@ -222,22 +279,13 @@ final class Outbox {
                 // Only a repetition for Alertmanager was rejected.
                 table.remove(delivery);
             } else if (sent.resolved() && (!delivery.opened || isOlder(sent, RETRY_RESOLVED_FOR))) {
-                drop(delivery, reason);
+                table.drop(delivery, reason);
             } else {
                 delivery.rejection = reason;
                 delivery.dueNanos = shared.nanos()
                         + receiver.rejectionDelay(delivery.failures++).toNanos();
             }
         });
-    }
-
-    private void drop(Delivery delivery, String reason) {
-        logger.atWarn()
-                .addKeyValue("cluster_id", delivery.alert.cluster())
-                .addKeyValue("receiver", receiver.server())
-                .addKeyValue("error", reason)
-                .log("resolution_dropped");
-        table.remove(delivery);
     }
 
     /** Returns why a cluster's notification is held aside, or null. Those about the agent do not count: they would sustain each other. */

@@ -16,11 +16,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A receipt is a key and the time of an incident change. {@code RECEIVER/AUDIENCE/STATE} says that the audience's alert was delivered
  * in that state; the latest one is the receiver's state. The plain {@code RECEIVER} says that the whole change was delivered. Webhooks need
- * no other, and agents of the 80e2604b release know no other.
+ * no other, and agents of the 80e2604b release know no other. {@code RECEIVER/resolved} is a webhook's latest resolution.
+ *
+ * <p>{@code RECEIVER} is the {@link Receiver#id}. Earlier releases use the {@link Receiver#key}, which a reload can pass to another receiver.
+ * Each receipt is also written under that key and marked as claimed, and only unclaimed ones are read from there.
  */
 final class Receipts {
 
     private static final String RESOLVED = "resolved";
+    private static final String WHOLE_CHANGE = "";
+    private static final String CLAIMED = "/claimed";
     private static final List<String> STATES = Stream.concat(
                     Stream.of(Severity.values()).map(Severity::word), Stream.of(RESOLVED))
             .toList();
@@ -45,7 +50,7 @@ final class Receipts {
     @Nullable
     Receipt open(Incident incident, @Nullable Audience audience) {
         if (audience == null) {
-            Instant at = gate.lastDelivery(incident.watched(), receiver.key());
+            Instant at = lastDelivery(incident.watched(), WHOLE_CHANGE);
             return incident.resolved() || at.isBefore(incident.openedAt())
                     ? null
                     : new Receipt(incident.severity().word(), at);
@@ -58,7 +63,7 @@ final class Receipts {
     boolean contradict(Alert recorded, Incident current) {
         Audience audience = recorded.audience();
         if (audience == null) {
-            Instant at = gate.lastDelivery(current.watched(), receiver.key());
+            Instant at = lastDelivery(current.watched(), WHOLE_CHANGE);
             return at.isAfter(recorded.content().at()) && at.isBefore(current.at());
         }
         Receipt latest = latest(current.watched(), audience);
@@ -70,15 +75,31 @@ final class Receipts {
         Audience audience = alert.audience();
         Instant changedAt = alert.resolved() ? alert.content().at() : alert.firedAt();
         if (audience == null) {
-            return gate.isDelivered(alert.cluster(), receiver.key(), changedAt);
+            return isDelivered(alert.cluster(), WHOLE_CHANGE, changedAt);
         }
         Receipt latest = latest(alert.cluster(), audience);
         if (alert.resolved() && latest.at().isAfter(Instants.later(changedAt, alert.firedAt()))) {
             return true;
         }
         return (latest.state().equals(state(alert)) && !latest.at().isBefore(alert.firedAt()))
-                || (isSentByOlderAgents(alert, audience)
-                        && gate.isDelivered(alert.cluster(), receiver.key(), changedAt));
+                || (isSentByOlderAgents(alert, audience) && isDelivered(alert.cluster(), WHOLE_CHANGE, changedAt));
+    }
+
+    /** Whether a webhook has got a later incident, but no resolution since this one opened. */
+    boolean skipped(Alert alert) {
+        return alert.audience() == null
+                && alert.resolved()
+                && lastDelivery(alert.cluster(), WHOLE_CHANGE)
+                        .isAfter(alert.content().at())
+                && lastDelivery(alert.cluster(), "/" + RESOLVED)
+                        .isBefore(alert.content().openedAt());
+    }
+
+    /** Whether some agent has delivered a part of the alert's incident. */
+    boolean announced(Alert alert) {
+        return open(alert.content(), alert.audience()) != null
+                || !lastDelivery(alert.cluster(), WHOLE_CHANGE)
+                        .isBefore(alert.content().openedAt());
     }
 
     /** They confirm every change, but send only some. */
@@ -87,7 +108,7 @@ final class Receipts {
         return !alert.extended()
                 && (receiver.kind() == Kind.SLACK || audience == Audience.ON_CALL)
                 && (!alert.resolved() || content.resolution() != null)
-                && gate.lastDelivery(alert.cluster(), key(audience, RESOLVED)).isBefore(content.openedAt());
+                && lastDelivery(alert.cluster(), key(audience, RESOLVED)).isBefore(content.openedAt());
     }
 
     /** Records a delivery. One of this agent becomes the latest, even if the other side of a split has a later receipt. */
@@ -95,7 +116,10 @@ final class Receipts {
         Audience audience = alert.audience();
         Instant at = alert.content().at();
         if (audience == null) {
-            gate.delivered(alert.cluster(), receiver.key(), at);
+            share(alert.cluster(), WHOLE_CHANGE, at);
+            if (alert.resolved()) {
+                share(alert.cluster(), "/" + RESOLVED, at);
+            }
             return;
         }
         Receipt latest = latest(alert.cluster(), audience);
@@ -105,7 +129,7 @@ final class Receipts {
                 at = Instants.later(at, latest.at().plusMillis(1));
             }
         }
-        gate.delivered(alert.cluster(), key(audience, state(alert)), at);
+        share(alert.cluster(), key(audience, state(alert)), at);
     }
 
     /** Confirms the latest change once nothing of it remains to be sent, so that an agent that joins later does not send it. */
@@ -119,8 +143,7 @@ final class Receipts {
         }
         for (Delivery each : current) {
             add(each.alert, false);
-            gate.delivered(
-                    each.alert.cluster(), receiver.key(), each.alert.content().at());
+            share(each.alert.cluster(), WHOLE_CHANGE, each.alert.content().at());
         }
     }
 
@@ -128,7 +151,7 @@ final class Receipts {
     private boolean hasReceipt(Alert alert) {
         Audience audience = alert.audience();
         return audience == null
-                ? !gate.lastDelivery(alert.cluster(), receiver.key())
+                ? !lastDelivery(alert.cluster(), WHOLE_CHANGE)
                         .isBefore(alert.content().openedAt())
                 : latest(alert.cluster(), audience).state().equals(state(alert));
     }
@@ -136,7 +159,7 @@ final class Receipts {
     private Receipt latest(String cluster, Audience audience) {
         Receipt latest = new Receipt(RESOLVED, Instant.MIN);
         for (String state : STATES) {
-            Instant at = gate.lastDelivery(cluster, key(audience, state));
+            Instant at = lastDelivery(cluster, key(audience, state));
             if (at.isAfter(latest.at())) {
                 latest = new Receipt(state, at);
             }
@@ -144,8 +167,27 @@ final class Receipts {
         return latest;
     }
 
-    private String key(Audience audience, String state) {
-        return receiver.key() + "/" + audience.word() + "/" + state;
+    private boolean isDelivered(String cluster, String key, Instant change) {
+        return !lastDelivery(cluster, key).isBefore(change) && gate.isDelivered(cluster, receiver.id() + key, change);
+    }
+
+    /** An earlier release's receipt for a shared URL may be another receiver's, and a repeated page is better than a lost one. */
+    private Instant lastDelivery(String cluster, String key) {
+        Instant older = gate.lastDelivery(cluster, receiver.key() + key);
+        if (!receiver.sharesUrl() && older.isAfter(gate.lastDelivery(cluster, receiver.key() + key + CLAIMED))) {
+            share(cluster, key, older);
+        }
+        return gate.lastDelivery(cluster, receiver.id() + key);
+    }
+
+    private void share(String cluster, String key, Instant change) {
+        gate.delivered(cluster, receiver.id() + key, change);
+        gate.delivered(cluster, receiver.key() + key + CLAIMED, change);
+        gate.delivered(cluster, receiver.key() + key, change);
+    }
+
+    private static String key(Audience audience, String state) {
+        return "/" + audience.word() + "/" + state;
     }
 
     private static String state(Alert alert) {

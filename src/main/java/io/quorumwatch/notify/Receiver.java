@@ -13,25 +13,35 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A configured receiver and the delivery rules of its protocol.
  *
- * @param key identifies it across a fleet; contains no secret
- * @param source a fingerprint of its URL and secret settings, which identifies it when its position in the configuration changes
+ * @param id identifies it across a fleet and across reloads, whatever its position; contains no secret
+ * @param key its name in the receipts and journals of earlier releases
+ * @param sharesUrl whether another receiver has the same URL, in which case the key depends on their order
+ * @param source a fingerprint of its URL and secret settings, which identifies it when its routing changes
  */
-record Receiver(String key, String source, ReceiverConfig config) {
+record Receiver(String id, String key, boolean sharesUrl, String source, ReceiverConfig config) {
 
     private static final Set<Integer> SLACK_REJECTIONS = Set.of(400, 403, 404, 410);
 
-    /** These are about the connection or the credentials, not about one message. */
+    /** These are usually about the connection or the credentials, so the whole receiver backs off. */
     private static final Set<Integer> GENERAL_CLIENT_ERRORS = Set.of(401, 407, 408, 429);
 
     static Receiver of(String key, ReceiverConfig config) {
-        Secret secret = config.secret();
-        String source = Signature.fingerprint(Objects.toString(config.urlFile(), config.url()) + " "
-                + (secret instanceof Secret.Inline inline ? inline.value() : secret));
-        return new Receiver(key, config.kind().key() + ":" + source, config);
+        return of(key, key, false, config);
+    }
+
+    static Receiver of(String id, String key, boolean sharesUrl, ReceiverConfig config) {
+        String source = Signature.fingerprint(Objects.toString(config.urlFile(), config.url()) + " " + secret(config));
+        return new Receiver(id, key, sharesUrl, config.kind().key() + ":" + source, config);
+    }
+
+    /** Returns the secret itself or the name of its file, for fingerprints only. */
+    static String secret(ReceiverConfig config) {
+        return config.secret() instanceof Secret.Inline inline ? inline.value() : String.valueOf(config.secret());
     }
 
     Kind kind() {
@@ -49,6 +59,13 @@ record Receiver(String key, String source, ReceiverConfig config) {
     /** The agent's own alerts concern every cluster, so {@code match} does not apply to them. */
     boolean routes(String cluster, Map<String, String> labels, Audience audience) {
         return cluster.equals(ClusterConfig.AGENT) || config.match().matches(cluster, labels, audience.word());
+    }
+
+    /** Whether its settings select an alert that was opened for other settings. */
+    boolean selects(Alert alert) {
+        return alert.severity().compareTo(minSeverity()) >= 0
+                && (alert.audience() == null ? Stream.of(Audience.values()) : Stream.of(alert.audience()))
+                        .anyMatch(each -> routes(alert.cluster(), alert.labels(), each));
     }
 
     MessageFormat format() {
@@ -86,7 +103,7 @@ record Receiver(String key, String source, ReceiverConfig config) {
             case PAGERDUTY -> status == 400;
             case ALERTMANAGER, WEBHOOK -> status / 100 == 4 && !GENERAL_CLIENT_ERRORS.contains(status);
         };
-        return rejected ? Scope.REJECTED : status == 500 ? Scope.UNCERTAIN : Scope.RECEIVER;
+        return rejected ? Scope.REJECTED : Scope.UNCERTAIN;
     }
 
     /** A proxy in front of a webhook may return 404 during a deployment. Slack and PagerDuty reject for reasons that a person must fix. */

@@ -5,13 +5,10 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import java.net.URI;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
@@ -39,28 +36,38 @@ final class ReceiverNames {
 
     /** Returns the distinct receivers with their names, in configuration order. */
     static Map<Receiver, String> of(NotifySettings settings) {
+        Map<ReceiverConfig, ReceiverConfig> distinct = new LinkedHashMap<>();
+        for (ReceiverConfig each : settings.receivers()) {
+            distinct.putIfAbsent(
+                    new ReceiverConfig(
+                            each.kind(),
+                            url(each),
+                            null,
+                            each.access(),
+                            each.secret(),
+                            each.minSeverity(),
+                            each.match()),
+                    each);
+        }
+        Collection<ReceiverConfig> configs = distinct.values();
         Map<Receiver, Entry> entries = new LinkedHashMap<>();
-        Map<Kind, Integer> positions = new EnumMap<>(Kind.class);
         Map<String, Integer> keys = new HashMap<>();
-        Set<ReceiverConfig> seen = new HashSet<>();
-        for (ReceiverConfig config : settings.receivers()) {
-            int position = positions.merge(config.kind(), 1, Integer::sum);
-            String url = ReceiverClient.postUrl(config.kind(), config.url());
-            if (seen.add(new ReceiverConfig(
-                    config.kind(),
-                    url,
-                    null,
-                    config.access(),
-                    config.secret(),
-                    config.minSeverity(),
-                    config.match()))) {
-                // Released journals and fleet agents use this key. The hash is too short to reveal a secret URL.
-                String key = server(url) + '#' + Integer.toHexString(url.hashCode() & 0xffff);
-                int uses = keys.merge(key, 1, Integer::sum);
-                entries.put(
-                        Receiver.of(uses == 1 ? key : key + "-" + uses, config),
-                        new Entry(server(url), config.kind().key(), position));
-            }
+        for (ReceiverConfig config : configs) {
+            String key = urlKey(config);
+            int uses = keys.merge(key, 1, Integer::sum);
+            boolean sharesUrl = configs.stream()
+                            .map(ReceiverNames::urlKey)
+                            .filter(key::equals)
+                            .count()
+                    > 1;
+            int position = settings.receivers().stream()
+                            .filter(each -> each.kind() == config.kind())
+                            .toList()
+                            .indexOf(config)
+                    + 1;
+            entries.put(
+                    Receiver.of(id(config, configs), uses == 1 ? key : key + "-" + uses, sharesUrl, config),
+                    new Entry(server(config.url()), config.kind().key(), position));
         }
         Map<Receiver, String> names = new LinkedHashMap<>();
         entries.forEach((receiver, entry) -> names.put(receiver, entry.nameAmong(entries.values())));
@@ -73,26 +80,69 @@ final class ReceiverNames {
         return authority.substring(authority.lastIndexOf('@') + 1);
     }
 
+    /** The hash is too short to reveal a secret URL. */
+    private static String urlKey(ReceiverConfig config) {
+        return server(url(config)) + '#' + Integer.toHexString(url(config).hashCode() & 0xffff);
+    }
+
+    private static String url(ReceiverConfig config) {
+        return ReceiverClient.postUrl(config.kind(), config.url());
+    }
+
+    /** Routing and credentials count only among receivers with one destination, so that editing them keeps the fleet's receipts. */
+    private static String id(ReceiverConfig config, Collection<ReceiverConfig> all) {
+        String identity = destination(config);
+        if (all.stream()
+                        .map(ReceiverNames::destination)
+                        .filter(identity::equals)
+                        .count()
+                > 1) {
+            identity += List.of(
+                    config.match(),
+                    config.minSeverity(),
+                    Receiver.secret(config),
+                    config.access().hashCode());
+        }
+        return urlKey(config) + "@" + Signature.fingerprint(identity);
+    }
+
+    private static String destination(ReceiverConfig config) {
+        return config.kind() + " " + url(config) + " "
+                + (config.kind() == Kind.PAGERDUTY ? Receiver.secret(config) : "");
+    }
+
     /**
-     * Assigns the alerts from before a restart or reload to the current receivers. A receiver keeps them if it has moved in the
-     * configuration, or if it has a new secret at the same position. Those of removed receivers are left out.
+     * Assigns the alerts from before a restart or reload to the current receivers. A receiver keeps its own wherever it has moved. One with
+     * a new secret for the same URL gets those that it selects. Those of removed receivers are left out.
      */
     static Map<Receiver, List<StoredAlert>> assign(Collection<StoredAlert> alerts, Collection<Receiver> receivers) {
         Map<List<String>, List<StoredAlert>> unassigned = alerts.stream()
                 .collect(Collectors.groupingBy(
                         each -> List.of(each.receiver(), each.source()), LinkedHashMap::new, Collectors.toList()));
+        BiPredicate<Receiver, StoredAlert> sameId =
+                (receiver, alert) -> receiver.id().equals(alert.receiver());
         BiPredicate<Receiver, StoredAlert> sameSource =
                 (receiver, alert) -> receiver.source().equals(alert.source());
         BiPredicate<Receiver, StoredAlert> sameKey =
-                (receiver, alert) -> receiver.key().equals(alert.receiver())
-                        && alert.source().startsWith(receiver.kind().key());
+                (receiver, alert) -> receiver.key().equals(alert.receiver());
+        BiPredicate<Receiver, StoredAlert> sameUrl =
+                (receiver, alert) -> alert.source().startsWith(receiver.kind().key())
+                        && alert.receiver().replaceFirst("(@\\w+|-\\d+)$", "").equals(urlKey(receiver.config()));
+        BiPredicate<Receiver, StoredAlert> selects = (receiver, alert) -> receiver.selects(alert.alert());
+        BiPredicate<Receiver, StoredAlert> keeps = sameId.or(sameSource).or(selects);
         Map<Receiver, List<StoredAlert>> assigned = new HashMap<>();
-        for (BiPredicate<Receiver, StoredAlert> same : List.of(sameSource.and(sameKey), sameSource, sameKey)) {
+        for (BiPredicate<Receiver, StoredAlert> same :
+                List.of(sameId, sameSource.and(sameKey), sameSource.and(selects), sameSource, sameUrl.and(selects))) {
             for (Receiver receiver : receivers) {
                 unassigned
                         .values()
-                        .removeIf(group ->
-                                same.test(receiver, group.get(0)) && assigned.putIfAbsent(receiver, group) == null);
+                        .removeIf(group -> group.stream().anyMatch(each -> same.test(receiver, each))
+                                && assigned.putIfAbsent(
+                                                receiver,
+                                                group.stream()
+                                                        .filter(each -> keeps.test(receiver, each))
+                                                        .toList())
+                                        == null);
             }
         }
         return assigned;

@@ -93,13 +93,19 @@ final class Receivers {
     }
 
     private void assign(Collection<StoredAlert> alerts, Collection<Receiver> receivers, long heldUntilNanos) {
+        Set<StoredAlert> orphans = new LinkedHashSet<>(alerts);
         ReceiverNames.assign(alerts, receivers).forEach((receiver, own) -> {
             for (StoredAlert each : own) {
+                orphans.remove(each);
                 Delivery delivery = Delivery.of(each);
                 delivery.heldUntilNanos = heldUntilNanos;
                 Objects.requireNonNull(senders.get(receiver)).table().save(delivery);
             }
         });
+        orphans.stream()
+                .filter(each -> each.opened() || each.alert().resolved())
+                .forEach(each -> AlertTable.logDropped(
+                        each.alert(), each.receiver().replaceFirst("#.*", ""), "the receiver was removed"));
     }
 
     /** Reports the failing receivers to the agent's incident, and calls the heartbeat URL if there are none. */

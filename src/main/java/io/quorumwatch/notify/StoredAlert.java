@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The persistent part of a {@link Delivery}. It contains no secret.
  *
- * @param receiver see {@link Receiver#key}
+ * @param receiver the {@link Receiver#id}; earlier releases stored the {@link Receiver#key}
  * @param source see {@link Receiver#source}
  */
 record StoredAlert(

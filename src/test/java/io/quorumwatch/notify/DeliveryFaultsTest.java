@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Delivery while receivers fail, agents restart and many clusters fail at once. */
 class DeliveryFaultsTest {
@@ -78,17 +79,36 @@ class DeliveryFaultsTest {
     }
 
     @Test
-    void aRejectedResolutionNeverFollowsTheNextPage() {
+    void aResolutionThatKeepsFailingIsLoggedWhenTheNextPageOvertakesIt() {
         world.fire("kv", OUTAGE);
         world.settle();
-        world.receivers.forEach(each -> each.refused.put("kv", 400));
+        String first = world.open.get("kv").id();
+        world.webhook.refusedResolutions = true;
+        try (DroppedResolutions dropped = new DroppedResolutions()) {
+            world.recover("kv");
+            world.advance(1);
+            world.fire("kv", OUTAGE);
+            world.advance(10);
+
+            assertThat(aboutClusters(world.webhook)).containsExactly("kv page");
+            assertThat(dropped.incidents).containsExactly(first);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 502})
+    void aFailedResolutionIsRetriedBeforeTheNextPageAndNeverAfterIt(int status) {
+        world.fire("kv", OUTAGE);
+        world.settle();
+        world.receivers.forEach(each -> each.refused.put("kv", status));
         world.recover("kv");
         world.advance(40);
         world.fire("kv", OUTAGE);
         world.receivers.forEach(each -> each.refused.clear());
         world.advance(1200);
 
-        assertThat(world.receivers)
+        assertThat(aboutClusters(world.webhook)).containsExactly("kv resolved", "kv page");
+        assertThat(List.of(world.alertmanager, world.slack, world.pagerDuty))
                 .allSatisfy(each -> assertThat(aboutClusters(each)).containsOnly("kv page"));
     }
 

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.config.ReceiverMatch;
+import io.quorumwatch.config.Secret;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
 import java.time.Instant;
@@ -95,6 +98,72 @@ class FleetDeliveryTest {
         world.advance(120);
 
         assertThat(world.pagerDuty.news()).containsOnly("kv page");
+    }
+
+    private ReceiverConfig service(String key, String... clusters) {
+        ReceiverConfig plain = world.pagerDuty.config();
+        return new ReceiverConfig(
+                plain.kind(),
+                plain.url(),
+                null,
+                plain.access(),
+                new Secret.Inline(key.repeat(32)),
+                plain.minSeverity(),
+                new ReceiverMatch(Set.of(clusters), Map.of(), Set.of()));
+    }
+
+    private List<String> pagedServices() {
+        return world.pagerDuty.messages.stream()
+                .map(each -> each.key().substring(0, 1))
+                .toList();
+    }
+
+    @Test
+    void aReceiverInheritsNothingFromTheOneWhosePositionItTakes() {
+        world.configure(service("a"));
+        fire(OUTAGE);
+
+        world.configure(service("b"), service("a"));
+        world.advance(60);
+        world.configure(service("c", "lab"), service("b"), service("a"));
+        world.advance(60);
+        world.configure(service("c", "lab"));
+        fire(OUTAGE, WARNING);
+
+        assertThat(pagedServices()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aReleasedAgentsReceiptForASharedUrlCostsNoPage() {
+        world.configure(service("a"));
+        fireWithReleasedNotifier(OUTAGE);
+        assertThat(pagedServices()).isEmpty();
+
+        world.configure(service("b"), service("a"));
+        world.advance(60);
+
+        assertThat(pagedServices()).containsExactly("b");
+    }
+
+    @Test
+    void releasedAgentsFindTheReceiptsUnderTheirKeys() {
+        world.configure(service("a"), service("b"));
+        fire(OUTAGE);
+
+        String key = "pagerduty.test#" + Integer.toHexString("http://pagerduty.test/".hashCode() & 0xffff);
+        assertThat(world.receipts)
+                .containsKeys(List.of("kv", key + "/on-call/page"), List.of("kv", key + "-2/on-call/page"));
+    }
+
+    @Test
+    void anIncidentThatEndsBeforeAnyAgentMayNotifyIsNotAnnouncedAsResolved() {
+        world.agents.forEach(each -> each.current = false);
+        fire(WARNING);
+        world.recover("kv");
+        world.agents.forEach(each -> each.current = true);
+        world.advance(60);
+
+        assertThat(once).allSatisfy(each -> assertThat(each.news()).isEmpty());
     }
 
     @Test

@@ -31,6 +31,8 @@ final class ModelReceiver {
     enum Mode {
         WORKS,
         DOWN,
+        /** A gateway responds with 503 to everything. */
+        UNAVAILABLE,
         /** It accepts the message, but the response is lost. */
         TIMES_OUT
     }
@@ -62,6 +64,7 @@ final class ModelReceiver {
     /** The status for every request that mentions the cluster. */
     final Map<String, Integer> refused = new HashMap<>();
 
+    boolean refusedResolutions;
     Consumer<Message> observer = message -> {};
     int requests;
 
@@ -109,6 +112,9 @@ final class ModelReceiver {
     Future<Void> post(Destination destination, String body) {
         requests++;
         if (mode == Mode.DOWN) {
+            return Future.failedFuture(new DeliveryFailure("connection refused", Scope.RECEIVER, Duration.ZERO));
+        }
+        if (mode == Mode.UNAVAILABLE) {
             return failure(destination, 503);
         }
         List<Message> parsed = kind == Kind.ALERTMANAGER
@@ -116,6 +122,9 @@ final class ModelReceiver {
                         .stream().map(each -> alert((JsonObject) each)).toList()
                 : List.of(message(new JsonObject(body), destination.secret()));
         for (Message each : parsed) {
+            if (refusedResolutions && each.severity() == null) {
+                return failure(destination, 502);
+            }
             if (refused.containsKey(each.cluster())) {
                 return failure(destination, refused.get(each.cluster()));
             }

@@ -35,7 +35,7 @@ class NotificationPropertyTest {
     @Test
     void thePromisesHoldForOneAgentAndForAFleet() throws InvalidConfigException {
         assertThat(run(Sabotage.NONE))
-                .hasSize(5)
+                .hasSize(7)
                 .allSatisfy((check, count) -> assertThat(count).as(check).isGreaterThan(20));
     }
 

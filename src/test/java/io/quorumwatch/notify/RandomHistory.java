@@ -9,7 +9,10 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
+import io.quorumwatch.config.ReceiverMatch;
+import io.quorumwatch.config.Secret;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import io.quorumwatch.notify.SimulatedCluster.Outage;
@@ -28,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -51,7 +55,8 @@ final class RandomHistory {
         NO_DAMPING
     }
 
-    private static final int SECONDS = 1600;
+    private static final int SECONDS = 1200;
+    private static final List<Integer> STATUSES = List.of(400, 401, 404, 429, 500, 502, 503);
     private static final Duration PAGE_BOUND = Duration.ofSeconds(62);
     private static final Duration FLAP_PERIOD = Duration.ofMinutes(2);
 
@@ -78,6 +83,11 @@ final class RandomHistory {
     private final Map<Kind, Instant> disturbedAt = new EnumMap<>(Kind.class);
     private final Map<List<Object>, Message> previous = new HashMap<>();
     private final List<Runnable> arrived = new ArrayList<>();
+
+    /** Further PagerDuty services behind the same URL, by the first character of their routing key, with the cluster that each gets. */
+    private final Map<Character, String> services = new HashMap<>();
+
+    private final Map<List<Object>, Instant> refusedAt = new HashMap<>();
     private Instant agentsChangedAt;
     private Instant runningSince;
     private Instant stoppedAt;
@@ -117,6 +127,17 @@ final class RandomHistory {
     }
 
     void run() {
+        try (DroppedResolutions dropped = new DroppedResolutions()) {
+            play();
+            assertThat(world.webhook.open())
+                    .filteredOn(each -> !each.cluster().equals(ClusterConfig.AGENT))
+                    .extracting(Message::key)
+                    .as("promise 3: a webhook gets every resolution, or the log names it")
+                    .isSubsetOf(dropped.incidents);
+        }
+    }
+
+    private void play() {
         for (int second = 0; second < SECONDS; second++) {
             // Busy and calm phases alternate, so that receivers have time to converge.
             if (second % 400 < 260 && random.nextInt(8) == 0) {
@@ -127,20 +148,49 @@ final class RandomHistory {
             step();
         }
         repair();
+        refuseAcrossIncidents();
+        repair();
+        steps(70);
+        recover();
+        steps(300);
+        assertThat(world.open).as("promise 3: everything resolves in the end").isEmpty();
+    }
+
+    /** Random disturbances rarely last this long: one cluster is refused while its incident ends, the next opens, and the other fails. */
+    private void refuseAcrossIncidents() {
+        List<SimulatedCluster> order = new ArrayList<>(clusters.keySet());
+        Collections.shuffle(order, random);
+        SimulatedCluster refused = order.get(0);
+        order.forEach(each -> each.window = false);
+        refused.outage = Outage.QUORUM_LOST;
+        steps(70);
+        world.receivers.forEach(each -> each.refused.put(refused.name, pick(STATUSES)));
+        recover();
+        steps(160);
+        for (SimulatedCluster each : order) {
+            each.outage = Outage.QUORUM_LOST;
+            steps(20);
+        }
+        steps(160);
+    }
+
+    private void recover() {
         clusters.keySet().forEach(each -> {
             each.outage = Outage.NONE;
             each.warning = false;
             each.breach = false;
         });
-        IntStream.range(0, 300).forEach(second -> step());
-        assertThat(world.open).as("promise 3: everything resolves in the end").isEmpty();
+    }
+
+    private void steps(int seconds) {
+        IntStream.range(0, seconds).forEach(second -> step());
     }
 
     private void disturb() {
         SimulatedCluster cluster = pick(List.copyOf(clusters.keySet()));
         ModelReceiver receiver = pick(world.receivers);
         // One cluster is mostly up, so that its warning has time to flap.
-        int action = random.nextInt(14);
+        int action = random.nextInt(15);
         switch (cluster.name.equals("lab") && action < 8 && random.nextInt(8) > 0 ? 4 : action) {
             case 0, 1 -> cluster.outage = pick(List.of(Outage.values()));
             case 2, 3 -> cluster.outage = cluster.outage == Outage.NONE ? Outage.QUORUM_LOST : Outage.NONE;
@@ -148,8 +198,9 @@ final class RandomHistory {
             case 6 -> cluster.breach = !cluster.breach && random.nextBoolean();
             case 7 -> cluster.window = !cluster.window && random.nextBoolean();
             case 8 -> receiver.mode = pick(List.of(Mode.values()));
-            case 9 -> receiver.refused.put(cluster.name, pick(List.of(400, 500)));
+            case 9 -> receiver.refused.put(cluster.name, pick(STATUSES));
             case 10 -> reload(cluster);
+            case 11 -> rearrange(cluster);
             default -> toggle(pick(world.agents));
         }
     }
@@ -163,6 +214,29 @@ final class RandomHistory {
         world.watch(Simulation.plan(cluster.name, Map.of("team", "t" + random.nextInt(2))));
         world.configure(world.settings());
         world.receivers.forEach(each -> disturbedAt.put(each.kind, now()));
+    }
+
+    /** Adds a PagerDuty service for one cluster, and shuffles the receivers. */
+    private void rearrange(SimulatedCluster cluster) {
+        List<ReceiverConfig> configs = new ArrayList<>(world.settings().receivers());
+        if (services.size() < 3) {
+            char service = (char) ('0' + services.size());
+            services.put(service, cluster.name);
+            ReceiverConfig plain = world.pagerDuty.config();
+            configs.add(new ReceiverConfig(
+                    Kind.PAGERDUTY,
+                    plain.url(),
+                    null,
+                    plain.access(),
+                    new Secret.Inline(String.valueOf(service).repeat(32)),
+                    plain.minSeverity(),
+                    new ReceiverMatch(Set.of(cluster.name), Map.of(), Set.of())));
+        }
+        Collections.shuffle(configs, random);
+        world.configure(ReceiverConfig.settings(configs, null));
+        world.receivers.forEach(each -> disturbedAt.put(each.kind, now()));
+        // A request may be in flight, and a replaced routing key is resolved by every agent.
+        ambiguousAt = now();
     }
 
     private void toggle(SimulatedAgent agent) {
@@ -204,11 +278,12 @@ final class RandomHistory {
         arrived.forEach(Runnable::run);
         arrived.clear();
         for (ModelReceiver receiver : world.receivers) {
-            if (receiver.mode != Mode.WORKS || !receiver.refused.isEmpty()) {
+            if (receiver.mode != Mode.WORKS) {
                 disturbedAt.put(receiver.kind, now());
             }
+            receiver.refused.keySet().forEach(cluster -> refusedAt.put(List.of(receiver.kind, cluster), now()));
             // Every agent of a fleet retries while a receiver fails, so two may succeed together.
-            boolean contended = world.agents.size() > 1 && (receiver.mode == Mode.DOWN || !receiver.refused.isEmpty());
+            boolean contended = world.agents.size() > 1 && (receiver.mode != Mode.WORKS || !receiver.refused.isEmpty());
             ambiguousAt = contended || receiver.mode == Mode.TIMES_OUT ? now() : ambiguousAt;
         }
         clusters.forEach((cluster, notes) -> {
@@ -276,6 +351,14 @@ final class RandomHistory {
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(null);
+        String routed =
+                receiver.kind == Kind.PAGERDUTY ? services.get(message.key().charAt(0)) : null;
+        if (notes != null && routed != null) {
+            count("a service gets only its cluster");
+            assertThat(message.cluster())
+                    .as("promise 3: routing of %s", message.key())
+                    .isEqualTo(routed);
+        }
         Message before = previous.put(List.of(receiver.kind, message.key()), message);
         if (notes == null || before == null || receiver.kind == Kind.ALERTMANAGER) {
             return;
@@ -305,8 +388,11 @@ final class RandomHistory {
 
     /** What fires outside a window must be open. What a window covers may be, if it was sent before. Nothing else is. */
     private void checkConvergence(ModelReceiver receiver, String cluster, Notes notes) {
-        Instant disturbed = Collections.max(
-                List.of(notes.changedAt, agentsChangedAt, disturbedAt.getOrDefault(receiver.kind, Instant.MIN)));
+        Instant disturbed = Collections.max(List.of(
+                notes.changedAt,
+                agentsChangedAt,
+                disturbedAt.getOrDefault(receiver.kind, Instant.MIN),
+                refusedAt.getOrDefault(List.of(receiver.kind, cluster), Instant.MIN)));
         Incident incident = world.open.get(cluster);
         if (now().getEpochSecond() % 5 != 0
                 || within(disturbed, CONVERGENCE)
@@ -314,12 +400,21 @@ final class RandomHistory {
                 || (incident != null && incident.conditions().stream().noneMatch(IncidentCondition::firing))) {
             return;
         }
-        count("receivers converge");
+        count(receiver.refused.isEmpty() ? "receivers converge" : "a failing message lets the others go first");
+        // An alert with a key that was replaced before a restart cannot be resolved, so only current keys count.
+        checkOpenAlerts(receiver, receiver.routingKey.charAt(0), cluster);
+        services.forEach((service, routed) -> {
+            if (receiver.kind == Kind.PAGERDUTY && routed.equals(cluster)) {
+                checkOpenAlerts(receiver, service, cluster);
+            }
+        });
+    }
+
+    private void checkOpenAlerts(ModelReceiver receiver, char service, String cluster) {
+        Incident incident = world.open.get(cluster);
         List<Message> open = receiver.open().stream()
                 .filter(each -> each.cluster().equals(cluster))
-                // An alert with a key that was replaced before a restart cannot be resolved.
-                .filter(each ->
-                        receiver.kind != Kind.PAGERDUTY || each.key().charAt(0) == receiver.routingKey.charAt(0))
+                .filter(each -> receiver.kind != Kind.PAGERDUTY || each.key().charAt(0) == service)
                 .toList();
         Supplier<String> what =
                 () -> "promise 3: " + receiver.kind + " has " + open + " at " + now() + " for " + incident;

@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.Secret;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.notify.DeliveryStore.Content;
 import io.quorumwatch.notify.Transport.Destination;
@@ -29,6 +30,7 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     final String name;
     boolean diskFull;
     boolean monitoring = true;
+    boolean current = true;
     SortedMap<String, String> failing = new TreeMap<>();
 
     private final Simulation world;
@@ -82,9 +84,9 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     }
 
     private Timers.Pending after(long millis, Runnable task) {
-        int current = run;
+        int scheduledIn = run;
         return world.time.after(millis, () -> {
-            if (run == current) {
+            if (run == scheduledIn) {
                 task.run();
             }
         });
@@ -98,8 +100,11 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
 
     @Override
     public Future<Destination> resolve(Receiver receiver) {
-        return Future.succeededFuture(new Destination(
-                receiver, URI.create(receiver.config().url()), world.receiver(receiver.kind()).routingKey));
+        String key = receiver.config().secret() instanceof Secret.Inline inline
+                ? inline.value()
+                : world.receiver(receiver.kind()).routingKey;
+        return Future.succeededFuture(
+                new Destination(receiver, URI.create(receiver.config().url()), key));
     }
 
     @Override
@@ -143,7 +148,7 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
 
     @Override
     public boolean isCurrent() {
-        return world.agents.size() == 1 || !world.time.wall().isBefore(startedAt.plusSeconds(2));
+        return current && (world.agents.size() == 1 || !world.time.wall().isBefore(startedAt.plusSeconds(2)));
     }
 
     @Override
