@@ -16,13 +16,6 @@ causes:
 remedies:
   restart-warning: Have the unseal keys ready, unless the node has auto-unseal.
   credentials-rejected: *telemetry
-  # Vault answers 400 both to HTTP on a TLS port and when its metrics are disabled.
-  wrong-scheme:
-    - step:
-        - >-
-          Check the scheme (http or https) in the URL of {member} (now {url}), and for https the files under `tls`. Continue only if
-          `quorumwatch check --live FILE` then shows "prometheus is not enabled".
-        - *telemetry
   scrapes-rate-limited: >-
     A rate limit quota rejects the agent's requests to {member}, which may still serve other clients. Add sys/metrics and sys/leader to
     `rate_limit_exempt_paths` in sys/quotas/config. A write replaces all of its settings, so run `vault read sys/quotas/config` first and

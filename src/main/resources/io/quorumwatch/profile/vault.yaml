@@ -14,6 +14,15 @@ requests:
   leader: {path: /v1/sys/leader, statuses: [200, 500, 503]}
   raft: {path: /v1/sys/storage/raft/configuration, every: 10s, needs-credentials: true}
 
+# Earlier versions report neither an isolated standby nor a removed node.
+version: {minimum: 1.19.0, request: health, field: /version}
+setup-hints:
+  - request: health
+    field: /sealed
+    hint: >-
+      Vault responds, but not with metrics; it needs telemetry { disable_hostname = true } in its configuration, and
+      telemetry { unauthenticated_metrics_access = true } in its listener
+
 parameters:
   # Vault draws it from between 1 s and 2 s, times performance_multiplier, which is 5 by default.
   election-timeout: {type: duration, default: 10s}

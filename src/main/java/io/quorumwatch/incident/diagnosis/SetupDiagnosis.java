@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
@@ -110,7 +111,14 @@ final class SetupDiagnosis implements Diagnosis {
                 && url.getRawPath().endsWith("/metrics")
                 && (failure == ScrapeFailure.UNAUTHORIZED
                         || failure == ScrapeFailure.REDIRECT
-                        || (hasStatus(member, 400) && !member.look().suggestsOtherScheme()));
+                        || (hasStatus(member, 400) && !mayRequireTls(member)));
+    }
+
+    /** Servers also answer 400 to HTTP on a TLS port, and then say so if they explain anything. */
+    private static boolean mayRequireTls(MemberCase member) {
+        MemberReading latest = member.history().observed().latest();
+        String complaint = latest == null ? null : latest.complaint();
+        return member.look().suggestsOtherScheme() && (complaint == null || complaint.contains("HTTPS"));
     }
 
     private static boolean hasStatus(MemberCase member, int status) {

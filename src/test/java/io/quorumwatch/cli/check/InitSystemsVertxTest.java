@@ -109,6 +109,30 @@ class InitSystemsVertxTest {
         assertThat(ended.err()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {307, 400, 403})
+    void vaultWithDefaultTelemetryNamesBothSettings(int status, Vertx vertx) throws Exception {
+        serve(vertx, "vault");
+        members.get(0).put("/v1/sys/metrics", status, "");
+
+        assertThat(init(members.get(0).address()).err()).contains("disable_hostname", "unauthenticated_metrics_access");
+    }
+
+    @Test
+    void vaultBeforeItsMinimumVersionIsReported(Vertx vertx) throws Exception {
+        serve(vertx, "vault");
+        members.get(0).put("/v1/sys/health", 200, "{\"sealed\": false, \"standby\": false, \"version\": \"1.18.5\"}");
+        Path config = Files.writeString(
+                directory.resolve("agent.yaml"),
+                "clusters: [{name: v, profile: vault, members: [{name: m0, metrics: '%s'}]}]"
+                        .formatted("http://" + members.get(0).address()));
+
+        assertThat(CliHarness.ofProgram()
+                        .run("check", "--live", "--config", config.toString())
+                        .out())
+                .contains("1.18.5 is too old; the vault profile needs 1.19.0");
+    }
+
     @Test
     void aRefusedRequestAsksForCredentials(Vertx vertx) throws Exception {
         MockApi server = new MockApi(vertx);

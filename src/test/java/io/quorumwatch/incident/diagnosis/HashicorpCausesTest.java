@@ -5,12 +5,15 @@ import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.replay.Replayed;
 import java.util.List;
@@ -43,6 +46,35 @@ class HashicorpCausesTest {
         assertThat(causes)
                 .extracting(RankedCause::cause)
                 .doesNotContain("wrong-url", "credentials-rejected", "node-sealed", "unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "prometheus is not enabled, metrics-disabled",
+        "Client sent an HTTP request to an HTTPS server., wrong-scheme"
+    })
+    void vaultsExplanationDecidesWhatStatus400Means(String complaint, String cause) {
+        Case cluster = Case.without("vault", 1);
+        MemberReading rejected = new MemberReading(
+                "acme",
+                "m1",
+                "committee",
+                Case.START,
+                Case.START,
+                ScrapeFailure.BAD_STATUS,
+                false,
+                false,
+                new Signals.Builder().build(),
+                Map.of(),
+                null,
+                null,
+                null,
+                "status 400; the member may require https",
+                complaint);
+        assertThat(cluster.file().read(rejected)).isTrue();
+        assertThat(new SetupDiagnosis().consider(cluster.file(), cluster.now()))
+                .extracting(Hypothesis::cause)
+                .containsExactly(cause);
     }
 
     @Test
