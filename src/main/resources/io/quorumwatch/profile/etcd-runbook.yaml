@@ -1,4 +1,5 @@
 # The etcdctl commands expect ETCDCTL_ENDPOINTS to name one voter, with the usual TLS and authentication variables.
+# A member's data is moved only after the membership change has succeeded, so a refused change leaves it able to start again.
 
 diagnoses:
   - io.quorumwatch.profile.etcd.OwnClusterDiagnosis
@@ -32,8 +33,11 @@ causes:
             Run it twice, because a compaction in progress also changes a hash. A learner returns an error; a voter that keeps reporting a
             "future revision" lacks writes. If the revision "has been compacted" and no client writes, omit --rev.
           - &replace >-
-            If only {member} differs, replace it: stop it, move its data directory aside, run `etcdctl member remove {detail.identity}` and
-            `etcdctl member add {member} --peer-urls=PEER_URL`, and start it with an empty data directory and the printed settings.
+            If only {member} differs and every other voter responds, replace it: stop it and run
+            `etcdctl member remove {detail.identity} && etcdctl member add {member} --peer-urls=PEER_URL`.
+          - &rejoin >-
+            If only member add fails, repeat it alone. Once it has succeeded, move the member's data directory aside, and start it with an
+            empty data directory and the printed settings.
           - &disarm-corrupt Run `etcdctl alarm disarm`, which clears every alarm, only when all voters return the same hash.
       - step: [&keep-copies Keep a copy of every member's data directory., *compare, *disarm-corrupt]
   revision-diverged:
@@ -43,7 +47,7 @@ causes:
     remedy:
       - if: [member.revision-diverged, healthy-majority]
         backup: *backup
-        destructive: [*compare, *replace]
+        destructive: [*compare, *replace, *rejoin]
       - step: [*keep-copies, *compare, "No healthy majority is confirmed, so any member may hold the only correct copy."]
   database-full:
     summary: The database reached its quota. The NOSPACE alarm blocks writes until it is disarmed.
@@ -67,20 +71,33 @@ causes:
             `alarms=$(etcdctl alarm list) && ! echo "$alarms" | grep CORRUPT && etcdctl alarm disarm`.
       - if: [database-full]
         unless: &data-in-doubt [corruption-alarm, revision-diverged, quorum-lost, leader-absent]
-        backup: &snapshot Point etcdctl at one voter and take a backup with `etcdctl snapshot save backup-$(date +%s).db`.
+        backup: &snapshot >-
+          Point etcdctl at one voter and take a backup, outside etcd's volume, with `etcdctl snapshot save backup-$(date +%s).db`.
         destructive:
-          # defrag --cluster would also address learners, which reject it, and members that are down.
-          - &reclaim >-
+          - &compact >-
             Then discard old revisions with
             `etcdctl --command-timeout=10m compact --physical $(etcdctl endpoint status -w fields | sed -n '/^"Revision" : /{s///p;q;}')`;
-            the error "required revision has been compacted" is harmless. Defragment the running voters, one at a time, with
-            `etcdctl endpoint status --cluster -w fields | sed -n '/^"IsLearner" : false/,/^"Endpoint"/s/^"Endpoint" : "\(.*\)"/\1/p' |
-            while read -r url; do ETCDCTL_ENDPOINTS=$url etcdctl --command-timeout=10m defrag; done`.
+            the error "required revision has been compacted" is harmless.
+          - &check-space >-
+            Defragmenting writes a second copy of the data, and a full disk can crash the member: first check with `df -h DATA_DIR` that
+            every member has more free space than its database uses.
+          # defrag --cluster continues after a failure. The check is a linearizable read, because endpoint health fails during NOSPACE.
+          - &defragment >-
+            This command defragments the voters one at a time, each only when all of them serve reads:
+            `(members=$(etcdctl member list) && ! echo "$members" | grep 'unstarted.*false$' || exit 1;
+            voters=$(echo "$members" | sed -n 's/.*, \([^, ]*\)[^ ]*, false$/\1/p');
+            serving() { for v in $voters; do ETCDCTL_ENDPOINTS=$v etcdctl get health || exit; done; };
+            for url in $voters; do serving; ETCDCTL_ENDPOINTS=$url etcdctl --command-timeout=10m defrag || exit; done; serving)`.
+            If it stops, repair the member that failed before you run it again.
             A learner cannot be defragmented while it runs, and raises NOSPACE when it is full: stop it, run
             `etcdutl defrag --data-dir DATA_DIR` (etcdctl in 3.4) and start it again.
           - *disarm
-          - If this frees too little, raise --quota-backend-bytes on every member and disarm again.
-      - step: ["Raise --quota-backend-bytes on every member, one at a time.", *disarm]
+          - If this frees too little, the quota is too small.
+          - &raise-quota >-
+            Raise --quota-backend-bytes if the disks have room: restart the members one at a time, each only when all other voters
+            serve `etcdctl get health`.
+          - Then disarm again.
+      - step: [*raise-quota, *disarm]
   database-quota-low:
     summary: The database is close to its quota.
     when: [database-quota-low]
@@ -89,7 +106,7 @@ causes:
       - if: [database-quota-low]
         unless: *data-in-doubt
         backup: *snapshot
-        destructive: [*reclaim, "If this frees too little, raise --quota-backend-bytes on every member."]
+        destructive: [*compact, *check-space, *defragment, "If this frees too little, the quota is too small.", *raise-quota]
       - Check the database sizes with `etcdctl endpoint status --cluster -w table`, and raise --quota-backend-bytes if they are expected.
   history-lost:
     summary: The cluster came back without entries that it had committed.
@@ -102,7 +119,10 @@ causes:
         backup: Unless this was intended, stop the clients that write and copy every member's data directory, old and new.
         destructive: >-
           On {host}, check that --data-dir is the original directory and is mounted (`findmnt`), and start all members on their original
-          directories. Only if those are gone, restore the same snapshot on every member.
+          directories. Only if those are gone, stop all members and restore the same snapshot on each with
+          `etcdutl snapshot restore SNAPSHOT --data-dir NEW_DIR --name NAME --initial-cluster MEMBERS --initial-advertise-peer-urls PEER_URL
+          --bump-revision 1000000000 --mark-compacted`. Without the last two flags (etcdctl 3.4.27, etcdutl 3.5.10), revisions go backwards
+          and clients such as Kubernetes keep stale caches. Start the members on the new directories only after every restore succeeded.
       - On {host}, check that --data-dir is the original directory and is mounted (`findmnt`).
   apply-stalled:
     summary: A member commits entries but does not apply them, so its requests time out.
@@ -131,9 +151,10 @@ causes:
     before: member-stopped
     remedy: >-
       Keep the data directory of {member}, which may be the only copy, and take a backup from it with
-      `etcdctl snapshot save backup-$(date +%s).db`. Take --force-new-cluster out of its settings. Then add the other members again, one at
-      a time, with `etcdctl member add NAME --learner --peer-urls=PEER_URL`, and promote each when it has caught up. Do not start them on
-      their old data.
+      `etcdctl snapshot save backup-$(date +%s).db`. Take --force-new-cluster out of its settings. Only after the backup succeeded, add
+      the other members again, one at a time: run `etcdctl member add NAME --learner --peer-urls=PEER_URL`, start the member on a new
+      data directory with the printed settings, and repeat `etcdctl member promote ID` until it succeeds. Do not start them on their old data,
+      but keep it: the reset drops writes that {member} did not yet know to be committed.
   disk-stalled:
     summary: A write to a member's WAL does not return. The member responds to scrapes, but takes no part in Raft.
     explains: [member-hung, apply-stalled, fsync-slow, backend-commit-slow, proposals-failing, connectivity, leadership, progress]
@@ -176,16 +197,23 @@ causes:
       certificates are valid, check that the peers can reach that port.
 
 remedies:
+  database-fragmented:
+    - if: [database-fragmented]
+      unless: [member-down, quorum-lost, leader-absent, corruption-alarm, revision-diverged]
+      step: [*check-space, *defragment]
+    - Defragmentation takes a member out of service, so wait until all members are healthy.
+  database-fragmented.first: Check the database sizes with `etcdctl endpoint status --cluster -w table` and each member's free space with `df`.
   certificate-expiring.peer: >-
     Renew the peer certificate of {member} (--peer-cert-file) before {detail.expires_at}. Afterwards check it with
     `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates`.
   wrong-group:
     - if: [healthy-majority]
       backup: *backup
-      destructive: >-
-        Stop {member} and move its data directory aside, because clients may have written to it. Find its old id with `etcdctl member list`,
-        run `etcdctl member remove OLD_ID` and `etcdctl member add {member} --peer-urls=PEER_URL`, and start it with an empty data directory
-        and the printed settings.
+      destructive:
+        - >-
+          Stop {member} and keep its data, because clients may have written to it. Find its old id with `etcdctl member list` and run
+          `etcdctl member remove OLD_ID && etcdctl member add {member} --peer-urls=PEER_URL`.
+        - *rejoin
     - >-
       Keep the data directory of {member}: no other healthy majority is confirmed, so it may hold the only copy. Take a backup from it with
       `etcdctl snapshot save backup-$(date +%s).db`, then compare `etcdctl member list` and `etcdctl endpoint status` on all members.
@@ -195,7 +223,7 @@ remedies:
       backup: >-
         Start the added member {detail.id} with the settings that member add printed; that restores the quorum. If it cannot be started,
         stop {member} and copy its data directory as a backup.
-      destructive: Then start {member} once with --force-new-cluster.
+      destructive: Then start {member} once with --force-new-cluster, and take that flag out of its settings again.
     - if: [quorum-margin]
       unless: [quorum-lost, leader-absent]
       backup: >-
@@ -213,9 +241,11 @@ remedies:
         then starts with its data. Only "tocommit is out of range" or "has already been bootstrapped" means that its data is gone; fix any
         other error instead. Check that --data-dir is right and mounted (`findmnt`). If the data is gone, starting {member} again cannot
         work: point etcdctl at {detail.healthy_member} and take a backup with `etcdctl snapshot save backup-$(date +%s).db`.
-      destructive: >-
-        Only if the data is gone, stop {member}, move its data directory aside, run `etcdctl member remove {detail.id}` and
-        `etcdctl member add {member} --peer-urls={detail.peer_url}`, and start it with an empty data directory and the printed settings.
+      destructive:
+        - >-
+          Only if the data is gone, stop {member} and run
+          `etcdctl member remove {detail.id} && etcdctl member add {member} --peer-urls={detail.peer_url}`.
+        - *rejoin
     - >-
       {log:no space left|tocommit|already been bootstrapped|panic|fatal}, and check that --data-dir is right, mounted (`findmnt`) and not
       full (`df`). A member without its data must be removed and added again, but only when the others are a healthy majority.
@@ -224,17 +254,22 @@ remedies:
       backup: >-
         Take {member} out of the agent's configuration. To add it back instead, first point etcdctl at {detail.healthy_member} and take a
         backup with `etcdctl snapshot save backup-$(date +%s).db`.
+      # A new voter that fails to start can cost the quorum; a learner cannot.
       destructive: >-
-        Then move its data directory aside, run `etcdctl member add {member} --peer-urls=PEER_URL`, and start it on {host} with an empty
-        data directory.
-    - "{member} is no longer a member and cannot rejoin with its old data. Keep its data directory until the cluster is healthy."
+        Then run `etcdctl member add {member} --learner --peer-urls=PEER_URL`, move its data directory aside, and start it on {host} with an
+        empty data directory and the printed settings. Repeat `etcdctl member promote ID` until it succeeds, before you add another member.
+    - >-
+      {member} is no longer a member and cannot rejoin with its old data. Keep its data directory until the cluster is healthy. To add it
+      back, as after --force-new-cluster, first finish adding any other member: start it and repeat `etcdctl member promote ID` until it
+      succeeds. Only when `etcdctl endpoint health --cluster` succeeds, run `etcdctl member add {member} --learner --peer-urls=PEER_URL`,
+      start it on a new data directory with the printed settings, and promote it too.
   member-stopped:
     - if: [detail.maybe_removed=true]
       step: "{start}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead."
     - "{start}."
   member-stopped.added: >-
     {member} was added as {detail.id} and has not started. Start it on {host} with the settings that member add printed and a new data
-    directory.
+    directory. If it was added as a learner and should vote, repeat `etcdctl member promote {detail.id}` until it succeeds.
   member-stopped.unconfirmed: >-
     Check that {member} serves metrics at {url} (--listen-metrics-urls or --listen-client-urls). If that address is right, {start}.
   member-never-joined.absent: >-

@@ -1,4 +1,4 @@
-# etcd 3.4 to 3.6.
+# etcd 3.4 to 3.7.
 
 extends: raft
 capabilities: [membership-list, directed-links]
@@ -222,7 +222,6 @@ rules:
     for: 10m
     summary: "the database of {member} is fragmented"
     description: "The share of the database file that is in use is below {threshold}. Unused pages count towards the quota."
-    remedy: "Run `etcdctl defrag` against {member}. It serves no requests meanwhile, so defragment one member at a time. A learner rejects this: stop it and run `etcdutl defrag --data-dir DATA_DIR` (etcdctl in 3.4)."
   file-descriptors-low:
     concern: member
     value: {ratio: [open-fds, max-fds]}

@@ -82,7 +82,9 @@ remedies:
   attestation-expiring:
     - if: [detail.says]
       step: On {member}, {detail.says} ({detail.expires_at}). Restart that peer, which fetches a new quote.
-    - The ticket of {member} is valid until {detail.expires_at}. {restart}, which fetches a new quote. Renew one member at a time.
+    - >-
+      The ticket of {member} is valid until {detail.expires_at}. {restart}, which fetches a new quote. Renew one member at a time, each
+      only when the previous one is bonded again: a member that gets no new quote cannot rejoin.
   discovery-slow: Check that {member} reaches its relay and the DHT, or give it an explicit bootstrap peer.
   catalog-shift: >-
     Check whether other services have joined or left the universe. If none did, check the relays and bootstrap peers of {member}.

@@ -41,6 +41,22 @@ causes:
     remedy: >-
       Check the latency and throttling of object storage, and {log:flush|object_storage}. Do not restart {member} until its records are in
       object storage.
+  object-storage-slow:
+    summary: Writes to object storage succeed, but slowly.
+    when: [object-storage-slow]
+    likelihood: likely
+    explains: [client-requests-slow]
+    log-events: [flush]
+    remedy: >-
+      Check the network from {host} to object storage, and whether the bucket is throttled. In
+      netsy_object_storage_write_duration_seconds, mode="sync" is the time that clients wait for.
+  object-storage-reads-failing:
+    summary: Reads from object storage fail, so a node may be unable to load its data or become Primary.
+    when: [object-storage-reads-failing]
+    explains: [member-booting, lead-change-stuck]
+    remedy: >-
+      Check that object storage is reachable from {host} and that the credentials may read and list the bucket. Do not restart a running
+      node until reads work, because it could not load its data.
   lead-change-stuck:
     summary: A node is stuck in Primary preflight or in draining, which blocks the next election.
     when: [lead-change-stuck]
@@ -65,7 +81,8 @@ causes:
       - if: [detail.other_nodes]
         step: >-
           A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}. Continue with
-          {detail.other_nodes}, one node at a time. The Elector goes last, because its restart can take the Primary down.
+          {detail.other_nodes}, one node at a time, each only when the previous one is healthy. The Elector goes last, because its restart
+          can take the Primary down.
       - A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}.
   bootstrap-failed:
     summary: A node could not load its data at startup, and exits.
@@ -99,8 +116,8 @@ causes:
     when: [replica-data-gap]
     remedy: >-
       Route clients away from {member}, which lacks revisions between {detail.first_missing_revision} and {detail.last_missing_revision}.
-      Pause writes, wait until netsy_primary_chunk_buffer_records is 0 on the Primary and back up the data directory of {member}. Then
-      {restart}; it reloads the records from object storage. A restart under writes can leave a new gap.
+      Pause writes, wait until netsy_primary_chunk_buffer_records is 0 on the Primary and back up the data directory of {member}. Only
+      if both succeed, {restart}; it reloads the records from object storage. A restart under writes can leave a new gap.
   primary-election-failed:
     summary: The Elector runs elections, but none succeeds.
     when: [primary-elections-failing, election-fruitless]
@@ -110,7 +127,7 @@ causes:
     log-events: [primary-election-failed, primary-election]
     remedy:
       - if: [member-degraded]
-        step: Only a healthy node can become Primary. Restart the degraded nodes one at a time.
+        step: Only a healthy node can become Primary. Restart the degraded nodes one at a time, each only when the previous one is healthy.
       - >-
         Read the error field of election_failed in the log of the Elector; the reason field is always contact_failure. Check that the
         Elector reaches the previous Primary and a majority of the nodes on the peer port, and that a healthy node exists.
@@ -201,6 +218,9 @@ remedies:
   client-requests-slow: >-
     Check the disk latency on {host} (`iostat -x 1 5`). If only writes are slow, check the write path of the Primary and the latency of
     object storage.
+  primary-election-slow: >-
+    To see which stage takes the time, {log:election_stage_completed|election_failed}. If netsy_elector_primary_election_contacts_total
+    has failures, look for a frozen or unreachable node, starting with the previous Primary.
   member-lagging: Check the CPU and disk of {member} and its bandwidth to the Primary, and {log:behind|follow stream}.
   elector-absent: Check that the nodes can read and write the lease leader/elector.json in object storage.
   elector-multiple: >-

@@ -71,6 +71,10 @@ group-signals:
   proxy-errors: [{metrics: [netsy_replica_proxy_requests_total], labels: {result: error}, how: sum}, *zero]
   request-seconds: [{metrics: [netsy_client_request_duration_seconds_sum, netsy_replica_proxy_request_duration_seconds_sum], how: sum}, *zero]
   storage-retries: [{metrics: [netsy_retries_total], labels: {operation: object_storage_write}}, *zero]
+  # Chunks only: the duration of a snapshot depends on its size.
+  storage-write-seconds: [{metrics: [netsy_object_storage_write_duration_seconds_sum], labels: &stored {kind: chunk, result: success}, how: sum}, *zero]
+  storage-writes: [{metrics: [netsy_object_storage_write_duration_seconds_count], labels: *stored, how: sum}, *zero]
+  storage-read-errors: [{metrics: [netsy_object_storage_reads_total], labels: {result: error}, how: sum}, *zero]
   peer-retries: [{metrics: [netsy_retries_total], labels: {operation: [heartbeat_send, receipt_send]}, how: sum}, *zero]
   registration-retries: [{metrics: [netsy_retries_total], labels: {operation: node_registration}}, *zero]
   registration-seconds: [{metrics: [netsy_node_registration_duration_seconds_sum], how: sum}, *zero]
@@ -109,6 +113,8 @@ group-signals:
   election-failures:
     - {metrics: [netsy_elector_primary_election_failures_total], how: sum, by-one-member: true}
     - {metrics: [netsy_elector_registered_nodes], how: zero-when-present, by-one-member: true}
+  election-seconds: [{metrics: [netsy_elector_primary_election_duration_seconds_sum], how: sum}, *zero]
+  timed-elections: [{metrics: [netsy_elector_primary_election_duration_seconds_count], how: sum}, *zero]
   auto-deregistrations: [{metrics: [netsy_elector_auto_deregistrations_total], by-one-member: true}]
 
 signals:
@@ -226,6 +232,20 @@ rules:
     for: 30s
     summary: The Primary's chunk buffer is filling up
     description: The buffer holds more than {threshold} bytes and is not being flushed. A Primary that cannot flush a full buffer stops accepting writes.
+  object-storage-slow:
+    concern: raft
+    value: {ratio: [{rate: storage-write-seconds, window: 5m}, {rate: storage-writes, window: 5m}]}
+    above: 2s
+    for: 5m
+    summary: Object storage writes from {member} are slow
+    description: The mean duration of a chunk write is above {threshold} s. A synchronous write times out after 10 s.
+  object-storage-reads-failing:
+    concern: raft
+    value: {rate: storage-read-errors, window: 30s}
+    above: 0
+    for: 1m
+    summary: "{member} cannot read from object storage"
+    description: Reads keep failing. A node needs them to load its data and to become Primary.
   storage-retry-pressure:
     concern: raft
     value: {rate: storage-retries, window: 1m}
@@ -250,6 +270,14 @@ rules:
     for: 30s
     summary: Primary elections on {member} keep failing
     description: The Elector cannot elect a Primary.
+  # Waiting for a lost Primary takes 5 s by design.
+  primary-election-slow:
+    concern: leader
+    value: {ratio: [{rate: election-seconds, window: 5m}, {rate: timed-elections, window: 5m}]}
+    above: 10s
+    when: elector
+    summary: Primary elections on {member} are slow
+    description: An election took more than {threshold} seconds on average over the last 5 minutes.
   registration-slow:
     concern: member
     value: registration-seconds
@@ -349,7 +377,7 @@ rules:
 restart-advice:
   ignore:
     [quorum-writes-lost, local-db-rebuilt, registration-slow, compaction-blocked, compaction-failing, compaction-slow, snapshot-stale,
-     snapshot-failing, client-requests-slow]
+     snapshot-failing, client-requests-slow, object-storage-slow, primary-election-slow]
   refuse:
     - signal: consecutive-storage-errors
       of: any

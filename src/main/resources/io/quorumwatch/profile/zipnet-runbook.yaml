@@ -31,9 +31,10 @@ causes:
     explains: [clients-missing, commit-frozen, rounds]
     before: election-unsettled
     remedy: >-
-      Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS (now {parameter.min-participants}); every server needs the same
-      value, so that takes a rolling restart. To count the clients, {metric:zipnet_client_registry_size}. If enough are running,
-      check that they reach the aggregator.
+      Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS (now {parameter.min-participants}). It is part of the state
+      machine's signature, so every server needs the same value: servers with different values do not bond, and no round finalizes until
+      the last one has restarted. Restart them one at a time, each only when the previous one runs again. To count the clients,
+      {metric:zipnet_client_registry_size}. If enough are running, check that they reach the aggregator.
   client-bundles-not-replicated:
     summary: Clients are running, but their bundles are not in the committee's ClientRegistry.
     explains: [clients-missing, commit-frozen, rounds]
@@ -45,7 +46,8 @@ causes:
     explains: [server-registry-incomplete, commit-frozen, rounds]
     remedy: >-
       Restart the server whose bundle is missing; it publishes the bundle at startup. The metrics do not identify it, so if the logs do not
-      either, restart the servers one at a time until zipnet_server_registry_size equals the committee size.
+      either, restart the servers one at a time until zipnet_server_registry_size equals the committee size, each only when the
+      previous one is bonded again.
   aggregate-missing:
     summary: Rounds open, but no aggregate reaches the committee.
     explains: [rounds]
@@ -66,6 +68,11 @@ causes:
     remedy: >-
       Check the publishers: that they are running, log "sealed envelope" and reach the aggregator. To count the registered clients,
       {metric:zipnet_client_registry_size}. If the lower level is intended, the warning ends by itself within 30 minutes.
+
+  wrong-group:
+    remedy: >-
+      Compare the settings of {member} with those of its peers (committee secret, universe, heartbeat, instance and ZIPNET_MIN_PARTICIPANTS
+      determine the group), and check that its configured address is correct.
 
   # Escalations.
   duplicate-client:
@@ -120,6 +127,8 @@ remedies:
     - unless: [discovery-slow]
       step: >-
         {detail.clusters} failed together, so also check what they share: relays, the DHT and the network.
+  round-stall.note: >-
+    Meanwhile publishers may report ConnectTimeout, which the client library also reports for a wrong instance name.
   leader-multiple.note: >-
     Do not change ZIPNET_COMMITTEE_SECRET: that creates a new committee group and hides the split instead of resolving it.
   rival-leader.note: >-

@@ -52,7 +52,7 @@ class EtcdRemediesIT {
             commands = suggested(agent, "database-full", "compact");
             assertThat(etcd.shell(0, "! " + only(commands, "compact")))
                     .anyMatch(line -> line.contains("required revision has been compacted"));
-            etcd.shell(0, only(commands, "IsLearner"));
+            etcd.shell(0, only(commands, "serving()"));
             etcd.shell(0, only(commands, "disarm"));
             watched.awaitServing();
 
@@ -92,7 +92,7 @@ class EtcdRemediesIT {
                 WatchedEtcd watched = new WatchedEtcd(etcd, agent);
                 fill(watched);
                 for (String command : suggested(agent, "database-full", "compact")) {
-                    if (command.contains("DATA_DIR")) {
+                    if (command.contains("--data-dir")) {
                         Eventually.passes(
                                 "the learner has compacted",
                                 Waiting.LIMIT,
@@ -110,7 +110,7 @@ class EtcdRemediesIT {
                                                 etcd.dataDirectory(1).toString()));
                         etcd.restart(1);
                     } else {
-                        assertThat(etcd.shell(0, command))
+                        assertThat(etcd.shell(0, command.replace("DATA_DIR", ".")))
                                 .noneMatch(line -> line.contains("not supported for learner"));
                     }
                 }
@@ -155,11 +155,18 @@ class EtcdRemediesIT {
                 for (String command : commands) {
                     if (command.contains("member remove")) {
                         etcd.kill(2);
+                        // etcd rejects membership changes for five seconds after a peer connects; the step says to
+                        // repeat the add alone.
+                        for (String part : command.split(" && ", -1)) {
+                            run(
+                                    etcd,
+                                    part.replace(
+                                            "PEER_URL", etcd.member(2).peers().toString()));
+                        }
                         etcd.takeDataAway(2);
-                    }
-                    run(etcd, command.replace("PEER_URL", etcd.member(2).peers().toString()));
-                    if (command.contains("member add")) {
                         etcd.restart(2, "--initial-cluster-state=existing");
+                    } else {
+                        run(etcd, command);
                     }
                 }
                 awaitValue(etcd, "original-value");

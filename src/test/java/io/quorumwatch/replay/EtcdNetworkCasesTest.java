@@ -101,6 +101,13 @@ class EtcdNetworkCasesTest {
     }
 
     @Test
+    void theStepsForAddingMembersStayUntilTheLastOneIsAdded() {
+        assertThat(firstCauses(Replayed.of("findings/etcd/force-new-cluster-repaired"), 55, 114))
+                .isNotEmpty()
+                .allSatisfy(cause -> assertThat(cause.next()).contains("member add", "--learner", "member promote"));
+    }
+
+    @Test
     void aRotatedPasswordOpensNoIncident() {
         assertThat(Replayed.of("findings/etcd/password-rotated").incidents()).isEmpty();
     }

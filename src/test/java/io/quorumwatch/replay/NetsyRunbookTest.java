@@ -42,6 +42,7 @@ class NetsyRunbookTest {
         2 | retries_total{operation="object_storage_write"} | 0 | 1 | 4 | storage-retry-pressure | storage-retry-pressure | throttled
         3 | retries_total{operation="heartbeat_send"} | 0 | 1 | 4 | peer-retry-pressure | peer-retry-pressure | packet loss
         3 | retries_total{operation="receipt_send"} | 0 | 1 | 4 | peer-retry-pressure | peer-retry-pressure | packet loss
+        3 | object_storage_reads_total{result="error"} | 0 | 1 | 2 | object-storage-reads-failing | object-storage-reads-failing | Do not restart
         3 | local_db_rebuilds_total | 1 | 0 | 1 | local-db-rebuilt | local-db-rebuilt | data volume
         1 | elector_primary_election_failures_total | 0 | 0.2 | 1 | primary-elections-failing | primary-election-failed | error field
         2 | primary_compaction_confirmation_failures_total | 0 | 0.01 | 16 | compaction-failing | compaction-stalled | rejects compaction
@@ -64,6 +65,39 @@ class NetsyRunbookTest {
             String fix) {
         cluster.export("node-" + node, "netsy_" + series, start, perSecond);
         expect(minutes, condition, cause, fix);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"chunk, 3, true", "chunk, 0.2, false", "snapshot, 60, false"})
+    void slowChunkWritesWarn(String kind, double seconds, boolean warns) {
+        String series = "netsy_object_storage_write_duration_seconds_%s{kind=\"%s\",mode=\"async\",result=\"success\"}";
+        cluster.export("node-2", series.formatted("count", kind), 0, 1);
+        cluster.export("node-2", series.formatted("sum", kind), 0, seconds);
+        if (warns) {
+            expect(11, "object-storage-slow", "object-storage-slow", "throttled");
+        } else {
+            watch.watchFor(Duration.ofMinutes(11));
+            assertThat(watch.incidents()).isEmpty();
+        }
+    }
+
+    @Test
+    void oneFailedReadAndAnElectionThatWaitsForTheLostPrimaryAreQuiet() {
+        cluster.export("node-3", "netsy_object_storage_reads_total{result=\"error\"}", 1, 0);
+        electionTakes(6);
+        watch.watchFor(Duration.ofMinutes(6));
+        assertThat(watch.incidents()).isEmpty();
+    }
+
+    @Test
+    void aSlowElectionWarns() {
+        electionTakes(15);
+        expect(2, "primary-election-slow", "primary-election-slow", "election_contacts_total");
+    }
+
+    private void electionTakes(double seconds) {
+        cluster.export("node-1", "netsy_elector_primary_election_duration_seconds_count{result=\"success\"}", 1, 0);
+        cluster.export("node-1", "netsy_elector_primary_election_duration_seconds_sum{result=\"success\"}", seconds, 0);
     }
 
     @Test

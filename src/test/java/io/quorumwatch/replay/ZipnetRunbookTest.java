@@ -31,7 +31,13 @@ class ZipnetRunbookTest {
     void tooFewClients() {
         instance.progress = Progress.NOT_OPENED;
         instance.clientBundles = 1;
-        expect("clients-absent", "Start clients", "lower ZIPNET_MIN_PARTICIPANTS (now 2)", "same value");
+        expect(
+                "clients-absent",
+                "Start clients",
+                "lower ZIPNET_MIN_PARTICIPANTS (now 2)",
+                "signature",
+                "same value",
+                "ConnectTimeout");
     }
 
     @Test

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 /** Parses one remedy: a text, or a list of alternatives of which the first that applies is used. */
 final class RemedyParser {
 
+    static final String STOP_ON_ERROR = " Continue only if the backup succeeded, and stop at any unexpected error. ";
+
     private final Catalogue catalogue;
 
     RemedyParser(Catalogue catalogue) {
@@ -44,7 +46,8 @@ final class RemedyParser {
         if (!node.has("backup")) {
             throw node.invalid("destructive step without a backup", "a backup step to run first");
         }
-        return new Remedy(requires, unless, text(node.get("backup")) + " " + text(node.get("destructive")), true);
+        return new Remedy(
+                requires, unless, text(node.get("backup")) + STOP_ON_ERROR + text(node.get("destructive")), true);
     }
 
     /** A list of texts is joined, so that steps can share a command through YAML anchors. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The causes and remedies of one profile. */
@@ -25,6 +26,8 @@ public final class Runbook {
 
     /** Suffix of the step that the runbook page and Prometheus alerts give for a condition whose cause is not known yet. */
     public static final String FIRST = ".first";
+
+    private static final Pattern BACKUP = Pattern.compile("(?i)\\b(back ?up|copy)\\b");
 
     private final List<CauseSpec> causes;
     private final Map<String, Integer> positions = new HashMap<>();
@@ -100,11 +103,14 @@ public final class Runbook {
         return remedies;
     }
 
-    /** Whether the text could have been rendered from a destructive remedy. */
+    /** Whether the text could have been rendered from a destructive remedy, also by a release that worded it differently. */
     public boolean mayBeDestructive(String text) {
-        return remedies().values().stream()
-                .flatMap(List::stream)
-                .filter(Remedy::destructive)
-                .anyMatch(remedy -> StepTemplate.literals(remedy.template()).allMatch(text::contains));
+        return BACKUP.matcher(text).find()
+                || remedies().values().stream()
+                        .flatMap(List::stream)
+                        .filter(Remedy::destructive)
+                        .anyMatch(remedy -> StepTemplate.literals(
+                                        remedy.template().replace(RemedyParser.STOP_ON_ERROR, " "))
+                                .allMatch(text::contains));
     }
 }

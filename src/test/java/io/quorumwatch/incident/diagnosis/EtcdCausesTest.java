@@ -82,7 +82,7 @@ class EtcdCausesTest {
         assertThat(latest("corrupt-alarm").firstCause().next())
                 .containsSubsequence(
                         "at m0", "snapshot save", "hashkv", "member remove", "member add m2", "alarm disarm")
-                .containsPattern("member remove [0-9a-f]+`");
+                .containsPattern("member remove [0-9a-f]+ &&");
     }
 
     @Test

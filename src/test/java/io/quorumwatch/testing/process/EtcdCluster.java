@@ -28,13 +28,20 @@ public final class EtcdCluster implements AutoCloseable {
 
     private final Function<Member, List<String>> flags;
     private final Path program;
+    private final int diskMegabytes;
     private final WorkDirectory files;
     private final List<Member> members;
     private final List<Optional<ChildProcess>> processes = new ArrayList<>();
 
-    private EtcdCluster(Path program, WorkDirectory files, List<Member> members, Function<Member, List<String>> flags) {
+    private EtcdCluster(
+            Path program,
+            int diskMegabytes,
+            WorkDirectory files,
+            List<Member> members,
+            Function<Member, List<String>> flags) {
         this.flags = flags;
         this.program = program;
+        this.diskMegabytes = diskMegabytes;
         this.files = files;
         this.members = members;
     }
@@ -59,10 +66,16 @@ public final class EtcdCluster implements AutoCloseable {
 
     /** The same with flags that add to or override the defaults. */
     public static EtcdCluster start(int size, Function<Member, List<String>> flags) {
+        return start(size, 0, flags);
+    }
+
+    /** The same with each data directory on a private volume that lasts as long as the process; 0 for none. Needs user namespaces. */
+    public static EtcdCluster start(int size, int diskMegabytes, Function<Member, List<String>> flags) {
         // -Dquorumwatch.etcd=FILE runs the tests against another version.
         String other = System.getProperty("quorumwatch.etcd");
         Path program = other == null ? Programs.require("etcd") : Path.of(other);
-        EtcdCluster cluster = new EtcdCluster(program, WorkDirectory.create("etcd"), placed(size), flags);
+        EtcdCluster cluster =
+                new EtcdCluster(program, diskMegabytes, WorkDirectory.create("etcd"), placed(size), flags);
         try {
             for (int index = 0; index < size; index++) {
                 cluster.processes.add(Optional.of(cluster.launch(index)));
@@ -268,6 +281,11 @@ public final class EtcdCluster implements AutoCloseable {
                 "--initial-cluster=" + all,
                 "--initial-cluster-token=quorumwatch-test",
                 "--logger=zap"));
+        if (diskMegabytes > 0) {
+            String mount = "mkdir -p %1$s && mount -t tmpfs -o size=%2$dm,mode=700 none %1$s && exec \"$0\" \"$@\"";
+            command.addAll(0, List.of("unshare", "-rm", "sh", "-c", mount.formatted(member.name(), diskMegabytes)));
+            command.add("--wal-dir=" + files.path().resolve(member.name() + "-wal"));
+        }
         command.addAll(flags.apply(member));
         command.addAll(List.of(extraFlags));
         return ChildProcess.start(member.name(), files.path(), unsupportedHere(), command);
