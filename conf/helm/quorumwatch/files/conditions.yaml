@@ -32,10 +32,11 @@ netsy: [leader-absent, leader-multiple, leader-churn, election-fruitless, electo
   member-down, connections-failing, certificate-expiring, member-booting, member-degraded,
   lead-change-stuck, crash-loop, watcher-blind, cluster-not-ready, quorum-rollbacks,
   replicas-ineligible, replica-receipts-stale, replica-data-gap, object-storage-failing,
-  object-storage-lag, chunk-buffer-pressure, storage-retry-pressure, peer-retry-pressure,
-  primary-elections-failing, registration-slow, registration-retrying, node-deregistered,
-  local-db-rebuilt, compaction-failing, compaction-slow, compaction-blocked, snapshot-failing,
-  snapshot-stale, proxy-requests-failing, client-requests-slow]
+  object-storage-lag, chunk-buffer-pressure, object-storage-slow, object-storage-reads-failing,
+  storage-retry-pressure, peer-retry-pressure, primary-elections-failing, primary-election-slow,
+  registration-slow, registration-retrying, node-deregistered, local-db-rebuilt, compaction-failing,
+  compaction-slow, compaction-blocked, snapshot-failing, snapshot-stale, proxy-requests-failing,
+  client-requests-slow]
 nomad: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
   catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,

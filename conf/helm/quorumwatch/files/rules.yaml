@@ -281,7 +281,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the database of the member is fragmented{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'The share of the database file that is in use is below 0.5. Unused pages count towards the quota. This text quotes default thresholds; the cluster''s may differ. Run `etcdctl defrag` against the member. It serves no requests meanwhile, so defragment one member at a time. A learner rejects this: stop it and run `etcdutl defrag --data-dir DATA_DIR` (etcdctl in 3.4). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: The share of the database file that is in use is below 0.5. Unused pages count towards the quota. This text quotes default thresholds; the cluster's may differ. Check the database sizes with `etcdctl endpoint status --cluster -w table` and each member's free space with `df`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchDatabaseFull
         expr: quorumwatch:condition_firing:alerting{condition="database-full"}
         labels:
@@ -632,6 +632,20 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: Object storage is more than 50000 revisions behind the Primary{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: These revisions are committed but exist only in the nodes' local databases. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchObjectStorageReadsFailing
+        expr: quorumwatch:condition_firing:alerting{condition="object-storage-reads-failing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node cannot read from object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Reads keep failing. A node needs them to load its data and to become Primary. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchObjectStorageSlow
+        expr: quorumwatch:condition_firing:alerting{condition="object-storage-slow"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Object storage writes from the node are slow{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The mean duration of a chunk write is above 2 s. A synchronous write times out after 10 s. This text quotes default thresholds; the cluster's may differ. Check the network from the node's host to object storage, and whether the bucket is throttled. In netsy_object_storage_write_duration_seconds, mode="sync" is the time that clients wait for. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchParticipantsLow
         expr: quorumwatch:condition_firing:alerting{condition="participants-low"}
         labels:
@@ -674,6 +688,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: PostgreSQL is not running on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup. This text quotes default thresholds; the cluster's may differ. Run `patronictl list` to see the state of the node. Unless it is being created, read the Patroni and PostgreSQL logs on the node's host and check the free space with `df`. Patroni does not start PostgreSQL while the cluster is paused. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchPrimaryElectionSlow
+        expr: quorumwatch:condition_firing:alerting{condition="primary-election-slow"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Primary elections on the node are slow{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: An election took more than 10 seconds on average over the last 5 minutes. This text quotes default thresholds; the cluster's may differ. To see which stage takes the time, search the log of the node on its host for "election_stage_completed|election_failed". If netsy_elector_primary_election_contacts_total has failures, look for a frozen or unreachable node, starting with the previous Primary. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchPrimaryElectionsFailing
         expr: quorumwatch:condition_firing:alerting{condition="primary-elections-failing"}
         labels:

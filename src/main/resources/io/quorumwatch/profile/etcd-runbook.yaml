@@ -94,8 +94,8 @@ causes:
           - *disarm
           - If this frees too little, the quota is too small.
           - &raise-quota >-
-            Raise --quota-backend-bytes if the disks have room: restart the members one at a time, each only when all other voters
-            serve `etcdctl get health`.
+            Raise --quota-backend-bytes if the disks have room. Apply it to one member at a time, each only when
+            `etcdctl get health` succeeds on all other voters.
           - Then disarm again.
       - step: [*raise-quota, *disarm]
   database-quota-low:

@@ -124,7 +124,9 @@ class UserRunbookTest {
         Case.of(load(examples.get(1)), 3)
                 .firesFor("m2", "revision-diverged")
                 .ranking()
-                .advises("revision-diverged", "from m1. Continue only if the backup succeeded, and stop at any unexpected error. Replace the volume of m2.");
+                .advises(
+                        "revision-diverged",
+                        "from m1. Continue only if the backup succeeded, and stop at any unexpected error. Replace the volume of m2.");
         assertThat(Runbook.of(load(examples.get(2))).isSharedWith("database-growing", "learner"))
                 .isTrue();
     }
