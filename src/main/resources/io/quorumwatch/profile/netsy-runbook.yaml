@@ -116,8 +116,8 @@ causes:
     when: [replica-data-gap]
     remedy: >-
       Route clients away from {member}, which lacks revisions between {detail.first_missing_revision} and {detail.last_missing_revision}.
-      Pause writes, wait until netsy_primary_chunk_buffer_records is 0 on the Primary and back up the data directory of {member}. Only
-      if both succeed, {restart}; it reloads the records from object storage. A restart under writes can leave a new gap.
+      Pause writes, wait until netsy_primary_chunk_buffer_records is 0 on the Primary and back up the data directory of {member}. Then
+      {restart}, but only if both succeeded; it reloads the records from object storage. A restart under writes can leave a new gap.
   primary-election-failed:
     summary: The Elector runs elections, but none succeeds.
     when: [primary-elections-failing, election-fruitless]
