@@ -133,16 +133,20 @@ final class ConfigJson implements ConfigReport {
         Map<String, String> thresholds = new TreeMap<>();
         cluster.thresholds().forEach((key, override) -> thresholds.put(key, ConfigWords.threshold(override)));
         line.put("thresholds", thresholds);
-        line.put("members", cluster.members().stream().map(ConfigJson::member).toList());
+        line.put(
+                "members",
+                cluster.members().stream()
+                        .map(member -> member(cluster, member))
+                        .toList());
         line.put("discover", ConfigWords.discovery(cluster.discover()));
         lines.write(line);
     }
 
-    private static Map<String, Object> member(MemberConfig member) {
+    private static Map<String, Object> member(ClusterConfig cluster, MemberConfig member) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("member", member.name());
         object.put("role", member.role());
-        object.put("metrics", member.displayUrl());
+        object.put("metrics", member.metrics() == null ? null : ConfigWords.url(cluster, member.metrics()));
         object.put("logs", member.logs() == null ? null : ConfigWords.logs(member.logs()));
         return object;
     }

@@ -122,13 +122,13 @@ final class ConfigText implements ConfigReport {
                 .sorted((one, other) -> one.getKey().compareTo(other.getKey()))
                 .forEach(threshold -> out.printf(
                         "  threshold %s: %s%n", threshold.getKey(), ConfigWords.threshold(threshold.getValue())));
-        cluster.members().forEach(this::member);
+        cluster.members().forEach(member -> member(cluster, member));
         ConfigWords.discovery(cluster.discover()).forEach(source -> out.printf("  discovery %s%n", source));
     }
 
-    private void member(MemberConfig member) {
+    private void member(ClusterConfig cluster, MemberConfig member) {
         String logs = member.logs() == null ? "" : ", logs: " + ConfigWords.logs(member.logs());
-        Object metrics = member.metrics() == null ? "no metrics URL" : Urls.redact(member.metrics());
+        Object metrics = member.metrics() == null ? "no metrics URL" : ConfigWords.url(cluster, member.metrics());
         out.printf("  member    %s, %s, %s%s%n", member.name(), member.role(), metrics, logs);
     }
 

@@ -10,7 +10,9 @@ import io.quorumwatch.config.FleetConfig;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.profile.Profiles;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,16 @@ import org.jspecify.annotations.Nullable;
 final class ConfigWords {
 
     private ConfigWords() {}
+
+    /** A member's URL without secrets. The default path of its profile is not one, but the query may be. */
+    static String url(ClusterConfig cluster, URI url) {
+        String redacted = Urls.redact(url);
+        if (cluster.userProfile() == null
+                || !Profiles.load().profile(cluster).terms().pages().path().equals(url.getRawPath())) {
+            return redacted;
+        }
+        return redacted.replaceFirst("(?<=[^:/])/[^?#]*", Matcher.quoteReplacement(url.getRawPath()));
+    }
 
     /** A parameter's value as it is written in the file. */
     static String value(Object value) {

@@ -161,7 +161,7 @@ public final class ScrapedLook implements LiveLook {
                 null,
                 look.responses().isEmpty() || look.page().droppedLines() != null
                         ? look.page().droppedLines()
-                        : failedRequests(look));
+                        : problems(profile, look));
     }
 
     private static @Nullable String metricsMismatch(
@@ -181,17 +181,20 @@ public final class ScrapedLook implements LiveLook {
         return ProfileFit.isDisproven(profile, look) ? "the responses are not those of " + profile.name() : null;
     }
 
-    /** Background requests fail without failing the scrape. */
-    private static @Nullable String failedRequests(Look look) {
-        String failed = new TreeMap<>(look.responses())
+    /** Background requests and queries fail without failing the scrape. */
+    private static @Nullable String problems(Profile profile, Look look) {
+        Stream<String> requests = new TreeMap<>(look.responses())
                 .entrySet().stream()
                         .filter(response -> response.getValue().failure() != null)
                         .map(response -> "request " + response.getKey() + " failed: "
                                 + response.getValue().problem()
                                 + (response.getValue().explanation() == null
                                         ? ""
-                                        : ": \"" + response.getValue().explanation() + "\""))
-                        .collect(Collectors.joining(", "));
+                                        : ": \"" + response.getValue().explanation() + "\""));
+        Stream<String> queries = profile.json().sources().values().stream()
+                .flatMap(source -> Stream.ofNullable(source.problem(look.responses()))
+                        .map(problem -> "query " + source.name() + " failed: " + problem));
+        String failed = Stream.concat(requests, queries).collect(Collectors.joining(", "));
         return failed.isEmpty() ? null : failed;
     }
 

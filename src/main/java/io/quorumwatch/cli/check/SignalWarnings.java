@@ -11,9 +11,12 @@ import io.quorumwatch.profile.definition.NamedSignal;
 import io.quorumwatch.profile.definition.Profile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Finds conditions that a custom profile leaves on although it lacks their signal, which is often a misspelt name. */
 final class SignalWarnings {
+
+    private static final Pattern LOOKS_LIKE_A_PATTERN = Pattern.compile("/\\*/|\\{\\w+}");
 
     private SignalWarnings() {}
 
@@ -42,9 +45,19 @@ final class SignalWarnings {
                         "profile " + profile.name() + ": signals." + signal,
                         "undefined_signal",
                         "not defined, so " + String.join(", ", enabled) + " cannot be evaluated; "
-                                + advice(profile, signal)));
+                                + advice(profile, signal, enabled)));
             }
         });
+        profile.json().sources().values().stream()
+                .filter(source -> LOOKS_LIKE_A_PATTERN
+                        .matcher(source.field().pointer() + "/" + source.field().constants())
+                        .find())
+                .forEach(
+                        source -> warnings.add(
+                                new ConfigWarning(
+                                        "profile " + profile.name() + ": " + source.name(),
+                                        "literal_text",
+                                        "* and {name} are taken literally here; use a query to search a list or to compare two fields")));
         return warnings;
     }
 
@@ -55,12 +68,12 @@ final class SignalWarnings {
                         .anyMatch(table -> table.rows().hasIndex());
     }
 
-    private static String advice(Profile profile, String signal) {
+    private static String advice(Profile profile, String signal, List<String> conditions) {
         return profile.namedSignals().stream()
                 .map(NamedSignal::name)
                 .filter(name -> signal.equals(ProfileFiles.suggest(name, List.of(signal))))
                 .findFirst()
                 .map(name -> "did you mean \"" + signal + "\" instead of \"" + name + "\"?")
-                .orElse("define it, or turn that off under conditions");
+                .orElse("define it, or set conditions: {" + String.join(": off, ", conditions) + ": off}");
     }
 }

@@ -1,10 +1,13 @@
 package io.quorumwatch.profile.definition;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.bus.Word;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import software.amazon.smithy.jmespath.JmespathException;
 
 /**
  * Turns one field of a JSON document into a number.
@@ -36,7 +39,24 @@ public record JsonField(
         constants = List.copyOf(constants);
     }
 
-    /** {@code NaN} if there is no value. */
+    public JsonField(JsonPointer pointer, Test test, List<String> constants, double threshold, double missing) {
+        this(new JsonSelector.Pointer(pointer), 1, test, constants, threshold, missing);
+    }
+
+    /** The empty pointer for a query. */
+    public JsonPointer pointer() {
+        return selector instanceof JsonSelector.Pointer field ? field.pointer() : JsonPointer.empty();
+    }
+
+    /** {@code NaN} if there is no value. A query cannot refer to other requests here. */
+    public double read(JsonNode document) {
+        try {
+            return read(document, new QueryRuntime(Map.of()));
+        } catch (JmespathException unknown) {
+            return Double.NaN;
+        }
+    }
+
     double read(JsonNode document, QueryRuntime runtime) {
         JsonNode node = runtime.read(selector, document);
         if (node.isMissingNode() || node.isNull()) {

@@ -37,6 +37,10 @@ public record JsonSources(RequestPlan plan, Map<String, JsonSource> sources, Lis
         peers = List.copyOf(peers);
     }
 
+    public JsonSources(RequestPlan plan, Map<String, JsonSource> sources, List<PeerTable> peers) {
+        this(plan, sources, peers, SetupChecks.NONE);
+    }
+
     /** The scraped metrics together with a sample for each source that has a value. */
     public Page addTo(Page metrics, Map<String, JsonResponse> responses) {
         if (sources.isEmpty()) {

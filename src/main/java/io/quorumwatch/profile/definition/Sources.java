@@ -2,6 +2,7 @@ package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ProfileNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -33,6 +34,25 @@ final class Sources {
                 signals.put(signal, sources(node));
             }
         });
+        ProfileNode startTime = layers.merged("restart").get("start-time");
+        if (startTime != null
+                && section.equals("signals")
+                && !layers.merged("group-signals").containsKey("start-time")) {
+            signals.computeIfAbsent(
+                    Signal.START_TIME,
+                    unused -> List.of(new Source(
+                            List.of(metricOrField(startTime)),
+                            Map.of(),
+                            How.VALUE,
+                            false,
+                            false,
+                            false,
+                            false,
+                            null,
+                            false,
+                            List.of(),
+                            Duration.ZERO)));
+        }
         return signals;
     }
 

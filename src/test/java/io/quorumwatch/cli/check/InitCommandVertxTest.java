@@ -103,6 +103,9 @@ class InitCommandVertxTest {
         assertThat(checked(init)).contains("https://" + address);
         assertThat(init.out()).doesNotContain("hunter2");
         assertThat(cli.run("init", "https://" + address).err()).contains("--ca-file");
+        assertThat(cli.run("init", address, "--ca-file=" + TLS + "authority.pem")
+                        .err())
+                .contains("set --server-name");
     }
 
     @Test

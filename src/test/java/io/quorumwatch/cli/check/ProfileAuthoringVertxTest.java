@@ -116,6 +116,48 @@ class ProfileAuthoringVertxTest {
                 .doesNotContain("not defined");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"field: /queues/*/size", "field: /leader, equals: \"{member}\""})
+    void whatLooksLikeAPatternIsAWarning(String keys) throws IOException {
+        assertThat(check(PROFILE, "").out()).doesNotContain("literally");
+        assertThat(check(PROFILE.replace("field: /queue", keys), "").out()).contains("taken literally", "use a query");
+    }
+
+    @Test
+    void aSystemWithoutAnIndexIsToldWhatToTurnOff() throws IOException {
+        String withoutIndex = PROFILE.replace("commit-index:", "other:");
+        String advice = check(withoutIndex, "").out().replaceAll("(?s).*set conditions: \\{(.*?)}.*", "$1");
+
+        assertThat(check(withoutIndex.replace("conditions: {", "conditions: {" + advice + ", "), "")
+                        .out())
+                .contains("is valid")
+                .doesNotContain("not defined");
+    }
+
+    @Test
+    void theProfilesOwnPathIsNotRedacted() throws IOException {
+        assertThat(check(PROFILE.replace("/self", "/jsz"), "").out()).contains(member.url() + "/jsz");
+    }
+
+    @Test
+    void theStartTimeOfRestartsIsAlsoTheSignal() throws IOException {
+        String profile = write("starts.yaml", PROFILE + "restart: {start-time: {request: self, field: /index}}");
+
+        assertThat(CliHarness.ofProgram()
+                        .run("inspect", "--profile", profile, member.url())
+                        .out())
+                .contains("found start-time: 42");
+    }
+
+    @Test
+    void liveCheckSaysWhyAQueryFails() throws IOException {
+        assertThat(check(PROFILE.replace("field: /queue", "query: length(queue)"), "", "--live")
+                        .out())
+                .contains("query self#length(queue) failed: ");
+    }
+
     static Set<String> builtInProfiles() {
         return Profiles.load().names();
     }
