@@ -13,6 +13,7 @@ import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Signature;
 import io.quorumwatch.profile.zksync.ZksyncDeriver;
+import io.quorumwatch.profile.zookeeper.ZxidDeriver;
 import io.quorumwatch.source.exposition.Page;
 import java.io.IOException;
 import java.io.InputStream;
@@ -114,6 +115,7 @@ final class BuiltInProfiles {
             case "zksync" ->
                 new Derivers(
                         ZksyncDeriver.FAMILIES, false, (kind, cluster, others) -> new ZksyncDeriver(kind, cluster));
+            case "zookeeper" -> new Derivers(List.of(), false, (kind, cluster, others) -> new ZxidDeriver());
             default -> null;
         };
     }

@@ -26,10 +26,10 @@ public record ProfileMatch(String profile, @Nullable String role) {
         return BuiltInProfiles.detect(response);
     }
 
-    /** The built-in profiles that consist of YAML alone. Each is recognized by {@link #of(String, Look)}. */
+    /** The built-in profiles whose YAML names all that they read. Each is recognized by {@link #of(String, Look)}. */
     public static List<String> declarative() {
         return BuiltInProfiles.NAMES.stream()
-                .filter(name -> BuiltInProfiles.profile(name).deriver() == null)
+                .filter(name -> isDeclarative(BuiltInProfiles.profile(name)))
                 .toList();
     }
 
@@ -38,7 +38,13 @@ public record ProfileMatch(String profile, @Nullable String role) {
         Profile used = BuiltInProfiles.profile(profile);
         return of(scrape.page())
                 .or(() -> Optional.of(new ProfileMatch(profile, null))
-                        .filter(match -> used.deriver() == null && ProfileFit.isProven(used, scrape)));
+                        .filter(match -> isDeclarative(used) && ProfileFit.isProven(used, scrape)));
+    }
+
+    private static boolean isDeclarative(Profile profile) {
+        BuiltInProfiles.Derivers derivers = BuiltInProfiles.derivers(profile);
+        return derivers == null
+                || (derivers.families().isEmpty() && !profile.json().sources().isEmpty());
     }
 
     /** Refines the match with the profiles that were detected for the other members. */

@@ -22,6 +22,15 @@ remedies:
     - if: [detail.majority=true]
       step: [*sides, *majority]
     - step: [*sides, "Do not restart any server, because that does not reconnect them."]
+  member-stopped:
+    - if: [detail.voter=false]
+      step: >-
+        {member} is not a voter: it is an observer, or it was removed. If `zkCli.sh config` does not list it, it cannot start, so take it
+        out of the agent's configuration. If it is listed, {start}.
+    - "{start}."
+  member-stopped.unconfirmed: >-
+    Check that the AdminServer of {member} is on (`admin.enableServer`) and listens at {url}. The server may be running and part of the
+    quorum, so do not stop it unless `quorumwatch safe-to-restart` approves. If it has no process, {start}.
   member-frozen: >-
     {process-state}. A long garbage collection or swapping also stops a server, so check `vmstat 1`. If it does not resume, {restart}.
   member-never-joined: Check that the file myid of {member} matches its `server.N` line, and that those lines are the same on every server.

@@ -3,11 +3,13 @@
 extends: raft
 topology: leader
 terminology: {cluster: ensemble, member: server, index: zxid}
+deriver: {name: zookeeper}
 
 pages: {format: none}
 requests:
-  # The only command that also describes a server that is not serving. Such a server omits its id, role and zxid.
-  state: {path: /commands/zabstate}
+  # Not zabstate, which pings the server's own address and fails behind NAT. A server that is not serving returns only an error text.
+  state: {path: /commands/srvr}
+  configuration: {path: /commands/configuration}
   voters: {path: /commands/voting_view, every: 10s}
   # Fails with status 500 while the server is not serving.
   monitor: {path: /commands/monitor, every: 2s}
@@ -18,21 +20,32 @@ parameters:
   # The number of voters, until a server has listed them.
   committee-size: {type: number}
 
+# The fields zabstate, is_leader, zab_counter, zab_epoch and myid are those of /commands/zabstate, which earlier releases recorded.
 signals:
-  in-group: [{request: state, field: /zabstate, not-equals: unknown}]
-  leads: [{request: state, field: /is_leader, missing: 0}]
-  hears-leader: [{request: state, field: /zabstate, equals: broadcast}]
+  in-group:
+    - {request: state, field: /zabstate, not-equals: unknown}
+    - {request: state, field: /command, equals: [srvr, server_stats]}
+  leads:
+    - {request: state, field: /is_leader}
+    - {request: state, field: /server_stats/server_state, equals: leader, missing: 0}
+  hears-leader:
+    - {request: state, field: /zabstate, equals: broadcast}
+    - {request: state, field: /server_stats/server_state, equals: [leader, follower, observer], missing: 0}
+  zxid: [{request: state, field: /server_stats/last_processed_zxid}]
   # Not the whole zxid: a new leader reports its own epoch at once, but its followers do so only after the first write.
-  commit-index: [{request: state, field: /zab_counter}]
-  term: [{request: state, field: /zab_epoch, only-when-leading: true, by-one-member: true}]
-  bonds: [{request: monitor, field: /synced_followers, only-when-leading: true, by-one-member: true}]
+  commit-index: [{request: state, field: /zab_counter}, {metrics: [last_processed_zxid], how: derived}]
+  term:
+    - {request: state, field: /zab_epoch, only-when-leading: true, by-one-member: true}
+    - {metrics: [last_processed_zxid], how: derived, only-when-leading: true, by-one-member: true}
+  followers: [{request: monitor, field: /synced_followers, only-when-leading: true, by-one-member: true}]
+  rejected-connections: [{request: monitor, field: /connection_rejected}]
   fsyncs: [{request: monitor, field: /cnt_fsynctime}]
   fsync-milliseconds: [{request: monitor, field: /sum_fsynctime}]
   digest-mismatches: [{request: monitor, field: /digest_mismatches_count}]
   open-fds: [{request: monitor, field: /open_file_descriptor_count}]
   max-fds: [{request: monitor, field: /max_file_descriptor_count}]
 
-identity: [{request: state, field: /myid}]
+identity: [{request: configuration, field: /server_id}, {request: state, field: /myid}]
 
 peers:
   request: voters
@@ -45,7 +58,8 @@ charts:
   commits: {title: Transactions per second, rate: commit-index}
 
 restart-advice:
-  ignore: [file-descriptors-low]
+  ignore: [file-descriptors-low, connections-rejected]
+  settings: {followers: synced_followers in /commands/monitor}
 
 conditions:
   # No signal shows heartbeats, elections or waiting writes.
@@ -73,6 +87,17 @@ rules:
     for: {page: 0s}
     summary: "the data of {member} differs from the leader's"
     description: The digest of its data tree did not match that of a transaction or snapshot. It keeps serving clients.
+  connections-rejected:
+    value: {rate: rejected-connections, window: 15s}
+    above: 0
+    # Longer than the window, so that one burst raises nothing.
+    for: 20s
+    summary: "{member} rejects client connections"
+    description: An address has reached maxClientCnxns, or the server has reached maxCnxns or its connection throttle.
+    remedy: >-
+      Search the log of {member} for "Too many connections", which names the address. Fix that client if it leaks connections; if many
+      clients share the address, raise `maxClientCnxns` in zoo.cfg.
+    blind-spot: /commands/monitor has this counter only with the default metrics provider.
   file-descriptors-low:
     value: {ratio: [open-fds, max-fds]}
     above: 0.8

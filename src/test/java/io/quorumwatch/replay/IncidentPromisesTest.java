@@ -96,6 +96,11 @@ class IncidentPromisesTest {
                     .check(state);
             clusters.computeIfAbsent(state.plan().watched(), name -> new ClusterLedger(state.plan(), Instant.MIN))
                     .hear(state);
+            Instant now = state.reading().answeredAt();
+            ApprovalPromise.check(
+                    state,
+                    member -> RestartAdvice.of(
+                            clusters.get(state.plan().watched()).snapshot(now), member, now));
             checkRestarts();
         });
         Set<String> fired = new HashSet<>();

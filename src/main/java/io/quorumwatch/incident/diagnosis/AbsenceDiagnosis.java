@@ -103,7 +103,11 @@ final class AbsenceDiagnosis implements Diagnosis {
                                                 ? "member-stopped.unconfirmed"
                                                 : Cause.MEMBER_STOPPED,
                                 member)
-                        .with("maybe_removed", removed == Truth.UNKNOWN));
+                        .with("maybe_removed", removed == Truth.UNKNOWN)
+                        .with(
+                                "voter",
+                                !file.state().membership().listed()
+                                        || file.state().membership().voters().contains(name)));
     }
 
     private static Fact runsElsewhere(CaseFile file, MemberCase member) {

@@ -122,7 +122,7 @@ final class LeaderLinks {
             tolerated = now.minus(settling);
             leader = leader(now);
             led = count(member -> member.signals.isTrue(Signal.HEARS_LEADER));
-            boolean electing = led == 0 && count(member -> true) >= quorum;
+            boolean electing = led == 0 && count(voters()::contains) >= quorum;
             electingSince = Instants.since(electingSince, electing, now);
         }
 

@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.config.MemberConfig;
 import java.net.URI;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The JSON requests of a profile.
@@ -12,6 +13,9 @@ import java.util.List;
 public record RequestPlan(List<JsonRequest> requests, String defaultPath) {
 
     public static final RequestPlan NONE = new RequestPlan(List.of(), "/");
+
+    /** A trailing slash, or the path that member URLs for ZooKeeper have in configurations of earlier releases. */
+    private static final Pattern NO_PREFIX = Pattern.compile("/(commands/zabstate)?$");
 
     public RequestPlan {
         requests = List.copyOf(requests);
@@ -26,7 +30,7 @@ public record RequestPlan(List<JsonRequest> requests, String defaultPath) {
         String[] usual = defaultPath.split("\\?", 2);
         String prefix = url[0].endsWith(usual[0])
                 ? url[0].substring(0, url[0].length() - usual[0].length())
-                : hasMetrics ? "" : url[0].replaceFirst("/$", "");
+                : hasMetrics ? "" : NO_PREFIX.matcher(url[0]).replaceFirst("");
         StringBuilder path = new StringBuilder(prefix).append(request.path());
         for (String parameter : parameters(url)) {
             if (!parameters(usual).contains(parameter)) {

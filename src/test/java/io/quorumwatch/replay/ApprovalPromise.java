@@ -1,0 +1,50 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import java.util.List;
+import java.util.function.Function;
+
+/** No restart is approved against what the members themselves report. */
+final class ApprovalPromise {
+
+    private ApprovalPromise() {}
+
+    static void check(ClusterState state, Function<String, RestartAdvice> advice) {
+        List<ObservedMember> voters = state.members().stream()
+                .filter(member -> state.membership().voters().contains(member.name()))
+                .toList();
+        List<ObservedMember> responding =
+                voters.stream().filter(ObservedMember::up).toList();
+        for (ObservedMember leader : responding) {
+            if (!leader.signals().isTrue(Signal.LEADS)) {
+                continue;
+            }
+            for (ObservedMember target : voters) {
+                List<ObservedMember> others = responding.stream()
+                        .filter(other -> !other.equals(target))
+                        .toList();
+                boolean counted = leader.current(Signal.FOLLOWERS) >= responding.size()
+                        || Boolean.TRUE.equals(leader.linkTo(target));
+                boolean noSuccessor = target.equals(leader)
+                        && others.stream().allMatch(other -> other.signals().isFalse(Signal.CAN_LEAD));
+                boolean confirms = !target.signals().isFalse(Signal.CAN_CONFIRM)
+                        && leader.current(Signal.CONFIRMATIONS_NEEDED) >= others.size();
+                if (target.stopped() && counted) {
+                    assertThat(advice.apply(target.name()).reason())
+                            .as(target.name())
+                            .isNotEqualTo(Reason.ALREADY_DOWN);
+                } else if (target.up() && (noSuccessor || confirms)) {
+                    assertThat(advice.apply(target.name()).reason())
+                            .as(target.name())
+                            .isNotEqualTo(Reason.TOLERATED);
+                }
+            }
+        }
+    }
+}
