@@ -14,6 +14,11 @@ requests:
   # Fails with status 500 while the server is not serving.
   monitor: {path: /commands/monitor, every: 2s}
 
+version: {minimum: "3.6", request: state, field: /version}
+setup-hints:
+  - port: 2181
+    hint: 2181 is the client port of ZooKeeper; use the port of its AdminServer (admin.serverPort, 8080 by default), which needs admin.enableServer=true
+
 parameters:
   # tickTime times syncLimit.
   election-timeout: {type: duration, default: 10s}

@@ -3,16 +3,66 @@ package io.quorumwatch.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.source.scrape.JsonRequest;
+import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.RequestPlan;
+import io.quorumwatch.testing.TestClusters;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recordings of ZooKeeper 3.9.4. All but {@code behind-nat} have the responses to {@code zabstate} that earlier releases requested. */
 class ZooKeeperRecordingsTest {
 
     private static double at(Replayed replayed, String time) {
         return replayed.secondOf(Instant.parse("2026-12-26T" + time + "Z"));
+    }
+
+    /** The server addresses pass only the quorum ports. Later z1 restarts without its AdminServer, z2 is killed, and then z1. */
+    @Test
+    void anEnsembleBehindNatIsHealthyUntilItsHiddenVoterStops() {
+        Replayed replayed = Replayed.of("findings/zookeeper/behind-nat");
+        assertThat(replayed.healthBetween(5, at(replayed, "11:56:05"))).containsExactly(HealthStatus.READY);
+        assertThat(replayed.healthBetween(5, at(replayed, "11:56:47"))).allMatch(HealthStatus::healthy);
+        assertThat(replayed.adviceAt(at(replayed, "11:56:46"), "z1").reason()).isEqualTo(Reason.MAY_BE_RUNNING);
+        assertThat(replayed.healthAt(Replayed.END).healthy()).isFalse();
+    }
+
+    @Test
+    void aZxidGivesTheTermAndTheCommitIndex() {
+        AgentConfig config =
+                TestClusters.loadAll(Path.of("src/test/resources/findings/zookeeper/behind-nat/quorumwatch.yaml"));
+        VirtualWatch watch = new VirtualWatch(config.clusters().get(0), Instant.EPOCH, any -> FamilyFilter.NONE);
+        String srvr =
+                "{\"command\": \"server_stats\", \"server_stats\": {\"server_state\": \"leader\", \"last_processed_zxid\": %d}}";
+        JsonResponse response = JsonResponse.of(200, StandardCharsets.UTF_8.encode(srvr.formatted(0x5_8000_0007L)));
+
+        watch.look(new RecordedLook(
+                1, Instant.EPOCH, Instant.EPOCH, "z1", null, 200, "", false, null, Map.of("state", response)));
+
+        assertThat(watch.clusterState().reading().signals().asMap())
+                .containsEntry(Signal.TERM, 5.0)
+                .containsEntry(Signal.COMMIT_INDEX, (double) 0x8000_0007L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/", "/commands/srvr", "/commands/zabstate"})
+    void theUrlsOfEarlierReleasesKeepWorking(String path) {
+        RequestPlan plan = new RequestPlan(List.of(), "/commands/srvr");
+        JsonRequest monitor = new JsonRequest("monitor", "/commands/monitor", 0, null, Set.of(200), null, false);
+        assertThat(plan.url(URI.create("http://zk:8080/proxy" + path), monitor, false))
+                .hasPath("/proxy/commands/monitor");
     }
 
     @Test
