@@ -46,6 +46,9 @@ final class Outbox {
     private final AlertTable table;
     private final DeliveryContext shared;
 
+    /** Once the receiver has failed {@link #ATTEMPTS_PER_TURN} times in a row, its backoff is long and a turn has one attempt. */
+    private int failuresInARow;
+
     /** The message for which the latest request sends an earlier resolution first. */
     private @Nullable Delivery waiting;
 
@@ -205,6 +208,7 @@ final class Outbox {
     }
 
     void delivered(Notification notification) {
+        failuresInARow = 0;
         overtaking = null;
         // The receiver works, so messages that had lost their turn get one more attempt in their proper place.
         table.all().stream()
@@ -257,12 +261,15 @@ final class Outbox {
             rejected(notification, reason);
         } else {
             table.all().forEach(each -> each.untried = false);
+            failuresInARow = Math.min(failuresInARow + 1, ATTEMPTS_PER_TURN);
         }
         overtaking = null;
         for (Delivery each : scope == Scope.RECEIVER
                 ? Set.<Delivery>of()
                 : notification.alerts().keySet()) {
-            each.failures += scope == Scope.UNCERTAIN ? 1 : 0;
+            if (scope == Scope.UNCERTAIN) {
+                each.failures = Math.max(each.failures + 1, failuresInARow);
+            }
             each.failedNanos = shared.nanos();
             overtaking = each.failures >= ATTEMPTS_PER_TURN ? waiting : null;
         }

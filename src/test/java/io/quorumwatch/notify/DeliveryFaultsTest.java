@@ -78,6 +78,20 @@ class DeliveryFaultsTest {
         assertThat(receiver.open()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {401, 429, 502, 503})
+    void aFailingMessageThatEscalatesDelaysAnotherPageByOneAttemptAtMost(int status) {
+        world.webhook.refused.put("kv", status);
+        world.fire("kv", WARNING);
+        world.advance(100);
+
+        world.fire("kv", OUTAGE);
+        world.fire("lab", OUTAGE);
+        world.advance(61);
+
+        assertThat(aboutClusters(world.webhook)).containsExactly("lab page");
+    }
+
     @Test
     void aResolutionThatKeepsFailingIsLoggedWhenTheNextPageOvertakesIt() {
         world.fire("kv", OUTAGE);

@@ -172,6 +172,9 @@ final class RandomHistory {
             steps(20);
         }
         steps(160);
+        // Without a reload, which would retry everything at once.
+        world.webhook.refused.clear();
+        steps(40);
     }
 
     private void recover() {
