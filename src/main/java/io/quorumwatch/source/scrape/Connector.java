@@ -121,6 +121,7 @@ final class Connector {
         HttpConnection itself = connection.exceptionHandler(ignored -> {});
         TcpKeepAlive.enable(itself);
         TlsSessions.preventResumption(itself);
+        TlsSessions.closeWithSession(itself);
         RequestOptions scrape = new RequestOptions().setURI(request.getURI()).setHeaders(request.getHeaders());
         return new Opened(connection, scrape, BodyTap.of(itself));
     }

@@ -1,5 +1,9 @@
 package io.quorumwatch.source.scrape;
 
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.http.HttpConnection;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -8,7 +12,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the certificate that a member presents now. */
+/** Manages the TLS session of a connection, and reads the certificate that a member presents now. */
 final class TlsSessions {
 
     private TlsSessions() {}
@@ -21,6 +25,25 @@ final class TlsSessions {
         SSLSession session = connection.sslSession();
         if (session != null && session.getSessionContext() != null) {
             session.getSessionContext().setSessionTimeout(1);
+        }
+    }
+
+    /**
+     * A response without a length ends with the connection. A server such as Patroni sends close_notify and then waits for the client's,
+     * which Netty does not send by itself.
+     */
+    static void closeWithSession(HttpConnection connection) {
+        ChannelHandlerContext vertx = VertxInternals.channel(connection);
+        if (vertx != null && connection.isSsl()) {
+            vertx.pipeline().addBefore(vertx.name(), null, new ChannelInboundHandlerAdapter() {
+                @Override
+                public void userEventTriggered(ChannelHandlerContext context, Object event) {
+                    context.fireUserEventTriggered(event);
+                    if (event instanceof SslCloseCompletionEvent closed && closed.isSuccess()) {
+                        var unused = context.close();
+                    }
+                }
+            });
         }
     }
 

@@ -22,11 +22,19 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -77,6 +85,42 @@ class AccessVertxTest {
         Look look = lookWith(vertx, member, "https", trusting(AUTHORITY, "member.test", false));
         assertThat(look.failure()).isNull();
         assertThat(member.requests()).first().asString().contains("host: 127.0.0.1:" + member.port());
+    }
+
+    /** As Patroni does: no length, and the TCP connection stays open until the client has answered close_notify. */
+    @Test
+    void aResponseMayEndWithTheTlsSession(Vertx vertx) throws Exception {
+        PemKeyCertOptions keys = new PemKeyCertOptions()
+                .setCertPath("src/test/resources/tls/member.pem")
+                .setKeyPath("src/test/resources/tls/member.key");
+        SSLContext tls = SSLContext.getInstance("TLSv1.3");
+        tls.init(keys.getKeyManagerFactory(vertx).getKeyManagers(), null, null);
+        try (ServerSocket server = new ServerSocket(0, 3, InetAddress.getLoopbackAddress())) {
+            URI metrics = URI.create("https://127.0.0.1:" + server.getLocalPort() + "/metrics");
+            MemberConfig config =
+                    new MemberConfig("m", "committee", metrics, trusting(AUTHORITY, "member.test", false), null);
+            ScrapeFixture scrape = scraping(vertx, cluster("acme", OFTEN, PATIENT, config));
+            ExecutorService threads = Executors.newCachedThreadPool();
+            // The certificate probe has a connection of its own.
+            for (int connection = 0; connection < 3; connection++) {
+                var unused = threads.submit(() -> respondAndAwaitClose(server, tls));
+            }
+            threads.shutdown();
+
+            assertThat(scrape.nextLook("m").failure()).isNull();
+            scrape.undeploy();
+        }
+    }
+
+    private static int respondAndAwaitClose(ServerSocket server, SSLContext tls) throws IOException {
+        try (Socket tcp = server.accept();
+                Socket session = tls.getSocketFactory().createSocket(tcp, null, false)) {
+            if (session.getInputStream().read(new byte[4096]) > 0) {
+                session.getOutputStream().write(("HTTP/1.0 200 OK\r\n\r\n" + PAGE).getBytes(StandardCharsets.UTF_8));
+                session.shutdownOutput();
+            }
+            return session.getInputStream().read();
+        }
     }
 
     @Test
