@@ -45,8 +45,8 @@ nomad: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, b
 patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, member-lagging, catch-up-stuck,
   member-not-serving, member-down, connections-failing, certificate-expiring, crash-loop,
-  watcher-blind, cluster-not-ready, postgres-stopped, dcs-unreachable, replica-not-streaming,
-  replay-behind, failover-paused]
+  watcher-blind, cluster-not-ready, postgres-stopped, dcs-unreachable, patroni-stuck,
+  sync-standby-missing, replica-not-streaming, replay-behind, failover-paused]
 vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
   catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,

@@ -309,7 +309,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node cannot reach the DCS{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Patroni has not reached the distributed configuration store for 20 seconds, or its loop is stuck. This text quotes default thresholds; the cluster's may differ. Check the DCS and the network path to it from the node's host; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS is back. Do not promote a node with pg_ctl, because that can give two primaries. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: 'Patroni has not reached the distributed configuration store for 20 seconds. This text quotes default thresholds; the cluster''s may differ. Check the DCS and the network path to it from the node''s host; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote a node with pg_ctl, because that can give two primaries. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchDigestMismatch
         expr: quorumwatch:condition_firing:alerting{condition="digest-mismatch"}
         labels:
@@ -667,6 +667,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the cluster is partitioned{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The members are split into disconnected groups, or the peer connection between two reachable members is down. Check the network between the affected members in both directions (ping, firewall rules, peer certificates). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchPatroniStuck
+        expr: quorumwatch:condition_firing:alerting{condition="patroni-stuck"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Patroni''s main loop is stuck on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The REST API responds, but the loop has not run for longer than ttl. The node can neither renew the leader lock nor take over. This text quotes default thresholds; the cluster's may differ. Read the end of the Patroni log on the node's host, and check its disk with `iostat -x 1 5`. Run `patronictl list` to see which node holds the leader lock. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchPeerRetryPressure
         expr: quorumwatch:condition_firing:alerting{condition="peer-retry-pressure"}
         labels:
@@ -777,8 +784,8 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: the node is not streaming from the primary{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The replica reaches the DCS, which names a primary, but has no replication connection. This text quotes default thresholds; the cluster's may differ. Read the PostgreSQL log of the node, which says why it cannot stream from the primary. Check the PostgreSQL port, pg_hba.conf and the replication password. If the WAL that it needs has been removed, it must be rebuilt; see `patronictl reinit --help`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          summary: '{{ $labels.watched }}: the node is not streaming from its primary{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The replica or standby leader reaches the DCS, which names a leader, but has no replication connection. This text quotes default thresholds; the cluster's may differ. Read the PostgreSQL log of the node, which says why it cannot stream. Check the PostgreSQL port, pg_hba.conf and the replication password of its source, which for a standby leader is `standby_cluster` in `patronictl show-config`. Only if the log says that the WAL it needs has been removed must a replica be rebuilt, which erases its data; see `patronictl reinit --help`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchReplicaReceiptsStale
         expr: quorumwatch:condition_firing:alerting{condition="replica-receipts-stale"}
         labels:
@@ -884,6 +891,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node is behind the head of the chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: It is more than 10 blocks behind the highest block that any node reports. This text quotes default thresholds; the cluster's may differ. Check that the node can reach the main node, and check its Postgres and disk latency. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchSyncStandbyMissing
+        expr: quorumwatch:condition_firing:alerting{condition="sync-standby-missing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: commits are blocked, because there is no synchronous standby{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: With synchronous_mode_strict, every commit waits until a standby confirms it. This text quotes default thresholds; the cluster's may differ. Run `patronictl list`, and bring back a streaming replica that does not have the tag nosync. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchTrafficOutsideBaseline
         expr: quorumwatch:condition_firing:alerting{condition="traffic-outside-baseline"}
         labels:

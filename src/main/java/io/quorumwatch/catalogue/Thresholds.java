@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ record Thresholds(
         Map<Limit, Double> limits,
         Map<String, Double> declaredLimits) {
 
+    private static final Set<ConditionSpec> FOLLOWER_FAULTS =
+            Set.of(Condition.PARTITION, Condition.BOND_MISSING, Condition.MEMBER_LAGGING, Condition.CATCH_UP_STUCK);
+
     static Thresholds of(ClusterConfig cluster, ClusterTerms terms, Catalogue catalogue) {
         Map<String, ThresholdOverride> profile = catalogue.thresholds();
         Map<String, ThresholdOverride> configured = cluster.thresholds();
@@ -27,7 +31,7 @@ record Thresholds(
         for (ConditionSpec condition : catalogue.conditions()) {
             ThresholdOverride override = configured.get(condition.key());
             if (override != null ? override.enabled() : catalogue.enables(condition)) {
-                timings.put(condition.key(), timing(condition, terms, profile.get(condition.key()), override));
+                timings.put(condition.key(), timing(condition, terms, catalogue, override));
             }
         }
         Map<Limit, Double> limits = new EnumMap<>(Limit.class);
@@ -57,11 +61,15 @@ record Thresholds(
     }
 
     private static Timing timing(
-            ConditionSpec condition,
-            ClusterTerms terms,
-            @Nullable ThresholdOverride profile,
-            @Nullable ThresholdOverride configured) {
+            ConditionSpec condition, ClusterTerms terms, Catalogue catalogue, @Nullable ThresholdOverride configured) {
         Holds holds = Holds.of(condition, terms);
+        // A leader that another store elects serves without its followers, so a detached or slow one is no worse than a
+        // stopped
+        // one.
+        if (catalogue.topology() == Topology.EXTERNAL && FOLLOWER_FAULTS.contains(condition)) {
+            holds = new Holds(holds.warning(), null, null);
+        }
+        ThresholdOverride profile = catalogue.thresholds().get(condition.key());
         holds = profile == null ? holds : holds.with(profile);
         holds = configured == null ? holds : holds.with(configured);
         Timing timing = holds.timing(condition);

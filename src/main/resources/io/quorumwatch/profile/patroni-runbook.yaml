@@ -2,6 +2,7 @@
 
 symptoms:
   connectivity: {conditions: [replica-not-streaming]}
+  progress: {conditions: [sync-standby-missing]}
 
 causes:
   member-stopped: &starts {explains: [postgres-stopped]}
@@ -10,12 +11,13 @@ causes:
   network-partition:
     explains: [dcs-unreachable]
   dcs-unreachable:
-    summary: Patroni cannot reach the distributed configuration store (DCS). Without it, the primary demotes itself and no replica is promoted.
+    summary: Patroni cannot reach the distributed configuration store (DCS). No replica is promoted, and without failsafe mode the primary demotes itself.
     when: [dcs-unreachable]
     explains: [postgres-stopped, replica-not-streaming, crash-loop, quorum-lost, quorum-margin, leadership, progress]
     remedy: >-
       Check the DCS and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
-      is back. Do not promote a node with pg_ctl, because that can give two primaries.
+      is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
+      a node with pg_ctl, because that can give two primaries.
   postgres-stopped:
     summary: Patroni is running on a node, but PostgreSQL is not.
     when: [postgres-stopped]
@@ -24,28 +26,56 @@ causes:
       Run `patronictl list` to see the state of {member}. Unless it is being created, read the Patroni and PostgreSQL logs on {host} and check
       the free space with `df`. Patroni does not start PostgreSQL while the cluster is paused.
   replica-not-streaming:
-    summary: A replica has no replication connection to the primary.
+    summary: A replica or standby leader has no replication connection to its primary.
     when: [replica-not-streaming]
     explains: [partition, bond-missing, bond-flapping, quorum-margin, progress]
     before: network-partition
     remedy: >-
-      Read the PostgreSQL log of {member}, which says why it cannot stream from {leader-name}. Check the PostgreSQL port, pg_hba.conf and the
-      replication password. If the WAL that it needs has been removed, it must be rebuilt; see `patronictl reinit --help`.
+      Read the PostgreSQL log of {member}, which says why it cannot stream. Check the PostgreSQL port, pg_hba.conf and the replication
+      password of its source, which for a standby leader is `standby_cluster` in `patronictl show-config`. Only if the log says that the WAL
+      it needs has been removed must a replica be rebuilt, which erases its data; see `patronictl reinit --help`.
+  sync-standby-missing:
+    summary: Strict synchronous mode blocks every commit, because the primary has no synchronous standby.
+    when: [sync-standby-missing]
+    scope: cluster
+    explains: [member-not-serving, quorum-lost, quorum-margin]
+    remedy: Run `patronictl list`, and bring back a streaming replica that does not have the tag nosync.
 
 remedies:
+  sync-standby-missing.note: >-
+    Commits wait until a synchronous standby is back. If you accept that a failover could lose them, release them with
+    `patronictl edit-config -s synchronous_mode_strict=false`, and set it to true again when `patronictl list` shows a Sync Standby.
+  # Patroni stops responding for the whole of a normal shutdown, which looks the same as a freeze.
+  member-frozen: &frozen
+    - if: [split-brain-risk]
+      step: >-
+        {member} was the primary and may still accept writes. Keep clients away from it, or power off {host}, until it has rejoined as a
+        replica.
+    - >-
+      If Patroni is being stopped on {host}, wait: it does not respond while it shuts down. Otherwise check that the host is up, and
+      read the end of the Patroni log there.
+  member-frozen.unconfirmed: *frozen
+  member-frozen.unreachable: *frozen
   wrong-url: Set the URL of {member} (now {url}) to Patroni's REST API, which listens on `restapi.listen` (usually port 8008).
   network-partition: >-
     Check the network between the {detail.sides}, and from each node to the DCS. Patroni reconnects them by itself. Do not promote a node
     with pg_ctl, because that can give two primaries.
   split-brain-risk.note: >-
     PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there with
-    `pg_ctl stop -m fast -D DATA_DIR`. Patroni discards its newer writes when it rejoins, so copy the data directory first if you need them.
+    `curl -fsS -m 5 NEW_PRIMARY_API/primary && pg_ctl stop -m fast -D DATA_DIR`, which does nothing unless the new primary holds the leader
+    lock. Patroni discards the former primary's newer writes when it rejoins, so copy the data directory first if you need them.
   leader-multiple.first: >-
-    Run `patronictl list` to see which node holds the leader lock, and stop PostgreSQL on the other primary with
-    `pg_ctl stop -m fast -D DATA_DIR`. Copy its data directory if you need the writes that only it accepted.
+    Run `patronictl list` to see which node holds the leader lock. If you need the writes that only the other primary accepted, dump them
+    first, because Patroni rewinds it. Then stop it there with `curl -fsS -m 5 LOCK_HOLDER_API/primary && pg_ctl stop -m fast -D DATA_DIR`.
   leader-absent.first: >-
     Run `patronictl list`. If it fails, check the DCS. Otherwise read the Patroni logs of the replicas: none is promoted while the cluster is
-    paused, or if it is more than maximum_lag_on_failover behind.
+    paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
+  leader-absent.note: >-
+    If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it. Then run
+    `patronictl failover`, choose the replica with the least lag, and check the result with `patronictl list`. Writes that it has not
+    received are lost.
   quorum-lost.first: Run `patronictl list` to see the state of each node, and start the stopped ones.
-  quorum-margin.first: Run `patronictl list` to see which replicas are missing or not streaming, and bring one back before any other work.
+  quorum-margin: &margin >-
+    Run `patronictl list` to see which replicas are missing, not streaming or tagged nofailover, and make one available before any other work.
+  quorum-margin.first: *margin
   member-never-joined: Check that `scope`, `namespace` and the DCS settings of {member} are the same as those of the other nodes.

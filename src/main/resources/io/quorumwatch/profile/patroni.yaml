@@ -4,12 +4,17 @@ extends: raft
 topology: external
 terminology: {member: node, leader: primary, follower: replica, index: WAL position}
 
+version: {minimum: 3.0.4, request: status, field: /patroni/version}
+
 pages: {format: none}
 requests:
   # /patroni and /metrics have the same data, but block while PostgreSQL starts.
   status: {path: /health, statuses: [200, 503]}
   # Blocks without the DCS.
   cluster: {path: /cluster, every: 1m}
+  config: {path: /config, every: 5s}
+  # dcs_last_seen cannot show a stuck loop, because a request for /cluster refreshes it.
+  liveness: {path: /liveness, statuses: [200, 503], every: 10s}
 
 parameters:
   # Patroni's ttl.
@@ -32,7 +37,11 @@ signals:
     - {request: status, field: /failsafe_mode_is_active, zero-is-absent: true}
     # Replicas keep streaming from a primary that has demoted itself.
     - {request: status, field: /cluster_unlocked, equals: false}
-    - &streaming {request: status, field: /replication_state, equals: streaming, missing: 0}
+    - &streaming {request: status, field: /replication_state, equals: streaming}
+    # Before 3.0.4 that field never exists, so its absence says nothing. The name was added in 3.2.0.
+    - &not-streaming
+      request: status
+      query: "(patroni.name || patroni.version == '3.0.4' || starts_with(patroni.version || '', '3.1.') || null) && `0`"
   term: [{request: status, field: /timeline}]
   commit-index:
     - {request: status, field: /xlog/location}
@@ -40,8 +49,10 @@ signals:
     - &replayed {request: status, field: /xlog/replayed_location, zero-is-absent: true}
   # Not applied-index: while a transaction is open, the flushed WAL can end inside a record, which no replica can replay yet.
   replayed-position: [*replayed, {request: status, field: /xlog/location}]
-  replica: [{request: status, field: /role, equals: replica}]
-  streaming: [*streaming]
+  replica: [{request: status, field: /role, equals: [replica, standby_leader]}]
+  streaming: [*streaming, *not-streaming]
+  loop-stuck: [{request: liveness, equals: 503}]
+  failsafe: [{request: status, field: /failsafe_mode_is_active, missing: 0}]
   locked: [{request: status, field: /cluster_unlocked, equals: false, missing: 1}]
   dcs-last-seen: [{request: status, field: /dcs_last_seen}]
   paused: [{request: status, field: /pause, missing: 0}]
@@ -49,6 +60,33 @@ signals:
   synchronous:
     - {request: status, field: /sync_standby}
     - {request: status, field: /quorum_standby, missing: 0}
+  # A query that yields null leaves the decision to the next source. A boolean tag overrides its priority.
+  can-lead:
+    - request: status
+      query: "(watchdog_failed || not_null(tags.nofailover, to_number(tags.failover_priority) <= `0`) || null) && `0`"
+    - {request: status, query: "(sync_standby || quorum_standby || xlog.location || role == 'standby_leader' || null) && `1`"}
+    # In synchronous mode, only a synchronous standby is promoted.
+    - request: config
+      query: >-
+        !!standby_cluster ||
+        !contains(['true', 'True', 'TRUE', 'on', 'On', 'ON', 'yes', 'Yes', 'YES', '1', 'quorum', 'Quorum', 'QUORUM'], to_string(synchronous_mode || 'off'))
+  can-confirm:
+    - request: status
+      query: >-
+        !(not_null(tags.nosync, to_number(tags.sync_priority) <= `0`) || tags.nostream ||
+        (role == 'replica' && patroni.name && replication_state != 'streaming'))
+  # Patroni lowers synchronous_node_count to the standbys that it has, but in strict mode not below 1.
+  confirmations-needed:
+    - &strict
+      request: config
+      query: >-
+        !standby_cluster && length([synchronous_mode || 'off', synchronous_mode_strict || 'off'][?
+        contains(['true', 'True', 'TRUE', 'on', 'On', 'ON', 'yes', 'Yes', 'YES', '1', 'quorum', 'Quorum', 'QUORUM'], to_string(@))]) == `2`
+  # A primary in strict mode without a synchronous standby.
+  unready:
+    - request: status
+      query: "(!(xlog.location) || replication[?sync_state == 'sync' || sync_state == 'quorum'] || null) && `0`"
+    - *strict
 
 identity: [{request: status, field: /patroni/name}]
 restart: {start-time: {request: status, field: /postmaster_start_time}}
@@ -61,11 +99,20 @@ charts:
   wal: {title: WAL bytes per second, rate: commit-index}
 
 restart-advice:
-  ignore: [failover-paused]
+  # The settings below decide which restarts strict mode allows.
+  ignore: [failover-paused, sync-standby-missing]
+  settings:
+    can-lead: "the replicas' tags nofailover and failover_priority, their watchdog, and synchronous_mode in /config"
+    confirmations-needed: synchronous_mode_strict in /config
+    can-confirm: the tags nosync and sync_priority
   refuse:
-    - {signal: paused-primary, message: "The cluster is paused, so no replica would take over from {member}. Run `patronictl resume` first."}
+    - signal: paused-primary
+      message: >-
+        The cluster is paused, so no replica would take over from {member}. To restart only Patroni, stay paused: PostgreSQL keeps running.
+        To restart PostgreSQL or the host, run `patronictl resume` first.
+    - {signal: failsafe, of: any, message: "Failsafe mode is active on {member}, so the primary demotes itself if any node stops. Restore the DCS first."}
   warn:
-    - {signal: leads, message: "Run `patronictl switchover` first to choose the new primary."}
+    - {signal: leads, message: "Run `patronictl switchover` first, and check the result with `patronictl list`: it can exit with 0 after a failure."}
     - {signal: synchronous, message: "{member} is a synchronous standby, so commits may wait until Patroni has chosen another."}
 
 conditions:
@@ -73,7 +120,9 @@ conditions:
   leader-absent: {warning: 10s, page: 45s, description: "No node runs as the primary, and no replica receives WAL."}
   leader-multiple: {warning: 3s, page: 5s, summary: "more than one node accepts writes"}
   quorum-lost: {summary: "no node is left to serve", description: "Every node is stopped, starting or unreachable."}
-  quorum-margin: {summary: "no replica could take over from the primary", description: "Only one node serves. Do not restart it."}
+  quorum-margin:
+    summary: "one more failure would stop writes"
+    description: "Only one node serves, no replica may be promoted, or strict synchronous mode has no standby to spare."
   member-lagging: {description: "A replica has received more than {raft-lag-entries} bytes of WAL less than the primary has written."}
   catch-up-stuck: {description: "A replica is more than {raft-lag-entries} bytes behind, and is not catching up."}
   # postgres-stopped is more specific.
@@ -99,7 +148,28 @@ rules:
     # loop_wait plus retry_timeout, after which a primary demotes itself.
     above: 20s
     summary: "{member} cannot reach the DCS"
-    description: Patroni has not reached the distributed configuration store for {threshold} seconds, or its loop is stuck.
+    description: Patroni has not reached the distributed configuration store for {threshold} seconds.
+  patroni-stuck:
+    value: loop-stuck
+    above: 0
+    summary: "Patroni's main loop is stuck on {member}"
+    description: The REST API responds, but the loop has not run for longer than ttl. The node can neither renew the leader lock nor take over.
+    blind-spot: Allow the agent to request /liveness.
+    explains: [dcs-unreachable]
+    remedy: >-
+      Read the end of the Patroni log on {host}, and check its disk with `iostat -x 1 5`. Run `patronictl list` to see which node holds the
+      leader lock.
+  sync-standby-missing:
+    concern: raft
+    scope: leader
+    value: unready
+    above: 0
+    # Patroni chooses another standby within loop_wait.
+    for: {warning: 12s, page: 25s}
+    availability: not_ready
+    summary: commits are blocked, because there is no synchronous standby
+    description: With synchronous_mode_strict, every commit waits until a standby confirms it.
+    blind-spot: Allow the agent to request /config, which has synchronous_mode_strict. Patroni cannot serve it without the DCS.
   replica-not-streaming:
     concern: raft
     value: streaming
@@ -107,8 +177,9 @@ rules:
     when: [replica, in-group, locked, {value: *dcs-silence, below: 15s}]
     # Longer than a failover.
     for: 45s
-    summary: "{member} is not streaming from the primary"
-    description: The replica reaches the DCS, which names a primary, but has no replication connection.
+    summary: "{member} is not streaming from its primary"
+    description: The replica or standby leader reaches the DCS, which names a leader, but has no replication connection.
+    blind-spot: Upgrade Patroni to 3.0.4 or later. Older versions do not report whether a replica streams.
   replay-behind:
     concern: raft
     value: {difference: [commit-index, replayed-position]}

@@ -2,6 +2,7 @@ package io.quorumwatch.lab;
 
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Undo;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +20,16 @@ public interface Cluster extends AutoCloseable {
     /** Stops the member as an operator would for a rolling restart. */
     default void stop(Host member) {
         member.stop();
+    }
+
+    /** Does what a refusal with this reason tells the operator to do. Returns how to revert it after the rolling restart. */
+    default Optional<Undo> followRefusal(String reason) {
+        return Optional.empty();
+    }
+
+    /** Hands over the leadership if the advice recommends that before a restart. Returns whether it did. */
+    default boolean handOver(Host member) {
+        return false;
     }
 
     /** Writes a value of this size through the member, over a new connection. Returns whether it was confirmed within 5 s. */

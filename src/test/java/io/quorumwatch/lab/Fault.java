@@ -33,7 +33,9 @@ public record Fault(String kind, Target target, Set<Trait> traits, Injector inje
         /** Comes and goes, so it needs longer to show, and a restart must last long enough to meet it. */
         INTERMITTENT,
         /** The lab restarts each member in turn, as soon as the agent approves. */
-        ROLLING
+        ROLLING,
+        /** Needs a cluster of two members. */
+        TWO_MEMBERS
     }
 
     @FunctionalInterface

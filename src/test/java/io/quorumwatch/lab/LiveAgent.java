@@ -178,15 +178,18 @@ final class LiveAgent implements AutoCloseable {
             return !health.isEmpty() && health.get(health.size() - 1).code() == 200;
         }
 
-        boolean approvesRestart(String member) {
+        Advice restartAdvice(String member) {
             JsonNode response = get("/api/v1/clusters/" + cluster + "/safe-to-restart?member=" + member)
                     .json();
-            boolean safe = response.path("safe").asBoolean();
+            Advice result = new Advice(
+                    Time.now(),
+                    member,
+                    response.path("safe").asBoolean(),
+                    response.path("reason").asText());
             synchronized (this) {
-                advice.add(new Advice(
-                        Time.now(), member, safe, response.path("reason").asText()));
+                advice.add(result);
             }
-            return safe;
+            return result;
         }
 
         synchronized Observed observed() {

@@ -44,21 +44,27 @@ record Plan(int number, List<Fault> faults, int size, RestartTime restart, long 
                 faults = List.of(first, partners.get(random.nextInt(partners.size())));
             }
             int size = random.nextInt(faults.size() == 1 ? 5 : 2) == 0 ? 5 : 3;
+            size = first.is(Trait.TWO_MEMBERS) ? 2 : size;
             RestartTime restart = RestartTime.values()[random.nextInt(RestartTime.values().length)];
             plans.add(new Plan(index + 1, faults, size, restart, random.nextLong()));
         }
         return plans;
     }
 
-    /** Each of the kinds, or each known fault, once on three members. Restart advice is tested while the fault is present. */
+    /** Each of the kinds, or each known fault, once. Restart advice is tested while the fault is present. */
     static List<Plan> fixed(List<Fault> known, List<String> kinds, long seed) {
         Random random = new Random(seed);
         List<Plan> plans = new ArrayList<>();
         for (List<Fault> faults : round(known, kinds)) {
             boolean spares = faults.get(0).target() != Target.ALL
                     && !faults.get(0).kind().equals(Scenarios.LEADER_TRANSFER);
+            int size = faults.get(0).is(Trait.TWO_MEMBERS) ? 2 : 3;
             plans.add(new Plan(
-                    plans.size() + 1, faults, 3, spares ? RestartTime.DURING : RestartTime.NEVER, random.nextLong()));
+                    plans.size() + 1,
+                    faults,
+                    size,
+                    spares ? RestartTime.DURING : RestartTime.NEVER,
+                    random.nextLong()));
         }
         return plans;
     }

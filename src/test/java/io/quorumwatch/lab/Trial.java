@@ -123,8 +123,8 @@ final class Trial {
             }
             // Asking for advice makes the agent probe, so the lab does not ask while the diagnosis is scored.
             if (plan.has(Trait.ROLLING)) {
-                followers.forEach(this::restartGracefully);
-                restartGracefully(leader);
+                followers.forEach(follower -> restartGracefully(follower, repairs));
+                restartGracefully(leader, repairs);
             } else {
                 Time.sleep(duration);
             }
@@ -178,7 +178,7 @@ final class Trial {
         Host member = candidates.get(random.nextInt(candidates.size()));
         long deadline = Time.now() + patience.toMillis();
         while (member.isRunning() && Time.now() < deadline) {
-            if (agent.approvesRestart(member.name())) {
+            if (agent.restartAdvice(member.name()).safe()) {
                 restart(member);
                 return;
             }
@@ -187,19 +187,28 @@ final class Trial {
     }
 
     /** One step of a rolling restart. Only the agent's advice keeps it from following the previous step at once. */
-    private void restartGracefully(Host member) {
-        long deadline = Time.now() + ROLLING_PATIENCE.toMillis();
-        while (!agent.approvesRestart(member.name())) {
-            if (Time.now() >= deadline) {
-                return;
-            }
-            Time.sleep(ADVICE_INTERVAL);
+    private void restartGracefully(Host member, List<Undo> repairs) {
+        if (!awaitApproval(member, repairs) || (cluster.handOver(member) && !awaitApproval(member, repairs))) {
+            return;
         }
         long stoppedAt = Time.now();
         cluster.stop(member);
         Time.sleep(ROLLING_DOWNTIME);
         restarts.add(new Restart(member.name(), stoppedAt, Time.now(), true));
         cluster.start(member);
+    }
+
+    private boolean awaitApproval(Host member, List<Undo> repairs) {
+        long deadline = Time.now() + ROLLING_PATIENCE.toMillis();
+        while (Time.now() < deadline) {
+            Observed.Advice advice = agent.restartAdvice(member.name());
+            if (advice.safe()) {
+                return true;
+            }
+            cluster.followRefusal(advice.reason()).ifPresent(repairs::add);
+            Time.sleep(ADVICE_INTERVAL);
+        }
+        return false;
     }
 
     /** A rolling restart does not wait for a member, so whether it came back is known only at the end. */

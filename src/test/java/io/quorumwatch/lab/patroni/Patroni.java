@@ -4,8 +4,10 @@ import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Fault.Target;
+import io.quorumwatch.lab.Fault.Trait;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.score.Scorer;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Testbed;
@@ -14,11 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Patroni 4 with its default timeouts and asynchronous replication. */
+/** Patroni 4 with its default timeouts: three asynchronous nodes, or two in one of the other modes. */
 public final class Patroni implements SystemUnderTest {
 
     private static final String NOT_STREAMING = "replica-not-streaming";
@@ -27,6 +30,9 @@ public final class Patroni implements SystemUnderTest {
     private static final String PATRONI_KILLED = "kill-patroni";
     private static final String ISOLATED_REPLICA = "isolate-follower";
     private static final String ISOLATED_PRIMARY = "isolate-leader";
+    private static final String ROLLING_STRICT = Scorer.ROLLING_RESTART + "-strict";
+    private static final String ROLLING_NOFAILOVER = Scorer.ROLLING_RESTART + "-nofailover";
+    private static final String STANDBY_KILLED = "kill-strict-standby";
 
     /** Outlasts a failover, and the 60 s after which a replica gives up on a silent primary. */
     private static final Duration FAULT_DURATION = Duration.ofSeconds(100);
@@ -64,9 +70,18 @@ public final class Patroni implements SystemUnderTest {
                         (cluster, all) -> ((PatroniNodes) cluster).store().freeze()),
                 Fault.of(PATRONI_FROZEN, Target.LEADER, on((nodes, primary) -> freezePatroniOnly(primary))),
                 Fault.of(PATRONI_KILLED, Target.LEADER, on(Patroni::killPatroniOnly)));
-        return Stream.concat(standard, own)
-                .map(fault -> fault.duration().compareTo(FAULT_DURATION) < 0 ? fault.lasting(FAULT_DURATION) : fault)
-                .toList();
+        Fault.Injector nothing = (cluster, targets) -> Undo.NOTHING;
+        Stream<Fault> twoNodes = Stream.of(
+                Fault.of(ROLLING_STRICT, Target.ALL, nothing, Trait.ROLLING, Trait.TWO_MEMBERS),
+                Fault.of(ROLLING_NOFAILOVER, Target.ALL, nothing, Trait.ROLLING, Trait.TWO_MEMBERS),
+                Fault.of(
+                        STANDBY_KILLED,
+                        Target.FOLLOWER,
+                        CommonFaults.named("kill-follower").injector(),
+                        Trait.TWO_MEMBERS));
+        Stream<Fault> threeNodes = Stream.concat(standard, own)
+                .map(fault -> fault.duration().compareTo(FAULT_DURATION) < 0 ? fault.lasting(FAULT_DURATION) : fault);
+        return Stream.concat(threeNodes, twoNodes).toList();
     }
 
     private static Fault.Injector on(BiFunction<PatroniNodes, Host, Undo> fault) {
@@ -94,7 +109,21 @@ public final class Patroni implements SystemUnderTest {
 
     @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
-        return new PatroniNodes(environment, testbed);
+        PatroniNodes.Mode mode = switch (faults.get(0).kind()) {
+            case ROLLING_STRICT, STANDBY_KILLED -> PatroniNodes.Mode.STRICT;
+            case ROLLING_NOFAILOVER -> PatroniNodes.Mode.NOFAILOVER;
+            default -> PatroniNodes.Mode.ASYNCHRONOUS;
+        };
+        return new PatroniNodes(environment, testbed, mode);
+    }
+
+    @Override
+    public Optional<String> requiredRefusal(String kind) {
+        return switch (kind) {
+            case ROLLING_STRICT -> Optional.of(PatroniNodes.NEEDED_TO_COMMIT);
+            case ROLLING_NOFAILOVER -> Optional.of(PatroniNodes.NO_SUCCESSOR);
+            default -> Optional.empty();
+        };
     }
 
     @Override
@@ -106,6 +135,10 @@ public final class Patroni implements SystemUnderTest {
             case NOT_STREAMING -> Set.of("replica-not-streaming");
             case STORE_FROZEN -> Set.of("dcs-unreachable");
             case PATRONI_FROZEN -> Set.of("member-frozen");
+            case STANDBY_KILLED -> Set.of("member-stopped", "sync-standby-missing");
+            // A synchronous standby does not respond while it waits to be released from that role.
+            case ROLLING_STRICT -> Set.of(Scorer.NO_INCIDENT, "member-restarted", "member-stopped", "member-frozen");
+            case ROLLING_NOFAILOVER -> Scenarios.acceptedCauses(Scorer.ROLLING_RESTART);
             default -> Scenarios.acceptedCauses(kind);
         };
     }

@@ -18,6 +18,17 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Patroni nodes with one etcd on a host of its own. */
 final class PatroniNodes implements Cluster {
 
+    enum Mode {
+        ASYNCHRONOUS,
+        /** {@code synchronous_mode_strict}. */
+        STRICT,
+        /** The second node has that tag. */
+        NOFAILOVER
+    }
+
+    static final String NEEDED_TO_COMMIT = "needed-to-commit";
+    static final String NO_SUCCESSOR = "no-successor";
+
     private static final int API_PORT = 8008;
     private static final String TRUST_ALL = "host all all all trust\nhost replication all all trust\n";
 
@@ -28,13 +39,18 @@ final class PatroniNodes implements Cluster {
     private final Path environment;
     private final Testbed testbed;
     private final Host store;
+    private final Mode mode;
     private final String binaries = Commands.output("pg_config --bindir").strip();
     private final AtomicLong rows = new AtomicLong();
 
     /** The members that have confirmed a write, by timeline. */
     private final ConcurrentSkipListMap<String, Host> primaries = new ConcurrentSkipListMap<>();
 
-    PatroniNodes(Path environment, Testbed testbed) {
+    /** Whether the operator has lifted the mode's restriction. */
+    private volatile boolean relaxed;
+
+    PatroniNodes(Path environment, Testbed testbed, Mode mode) {
+        this.mode = mode;
         this.environment = environment;
         this.testbed = testbed;
         store = testbed.addService();
@@ -55,15 +71,17 @@ final class PatroniNodes implements Cluster {
         return store;
     }
 
-    @Override
-    public void start(Host member) {
-        Path configuration = member.write("patroni.yaml", """
+    private Path configure(Host member) {
+        boolean nofailover = mode == Mode.NOFAILOVER
+                && !relaxed
+                && member.equals(testbed.hosts().get(1));
+        return member.write("patroni.yaml", """
                 scope: lab
                 name: %1$s
                 restapi: {listen: "%2$s:8008", connect_address: "%2$s:8008"}
                 etcd3: {host: "%3$s:2379"}
                 bootstrap:
-                  dcs: {postgresql: {use_pg_rewind: true}}
+                  dcs: {synchronous_mode: %6$s, synchronous_mode_strict: %6$s, postgresql: {use_pg_rewind: true}}
                   initdb: [data-checksums, no-sync, {locale: C}]
                   pg_hba: [host all all all trust, host replication all all trust]
                 postgresql:
@@ -75,8 +93,20 @@ final class PatroniNodes implements Cluster {
                   authentication: {superuser: {username: postgres}, replication: {username: replicator}}
                   parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap}
                   basebackup: {checkpoint: fast}
+                tags: {nofailover: %7$s}
                 """.formatted(
-                        member.name(), member.address(), store.address(), member.disk(), binaries));
+                        member.name(),
+                        member.address(),
+                        store.address(),
+                        member.disk(),
+                        binaries,
+                        mode == Mode.STRICT,
+                        nofailover));
+    }
+
+    @Override
+    public void start(Host member) {
+        Path configuration = configure(member);
         // PostgreSQL refuses to run as root, so it gets a user namespace in which the lab's user has another id.
         member.start(List.of(
                 "unshare",
@@ -137,6 +167,48 @@ final class PatroniNodes implements Cluster {
         return testbed.hosts().stream()
                 .filter(host -> Http.send(host, API_PORT, "GET /primary", "").ok())
                 .findFirst();
+    }
+
+    @Override
+    public Optional<Undo> followRefusal(String reason) {
+        if (!relaxed && mode == Mode.STRICT && reason.equals(NEEDED_TO_COMMIT)) {
+            relaxed = true;
+            patronictl("edit-config --force -s synchronous_mode_strict=false");
+            return Optional.of(() -> {
+                // Strict mode without a standby would stop the writes.
+                Time.require(
+                        "a standby is synchronous",
+                        Duration.ofMinutes(1),
+                        () -> testbed.hosts().stream()
+                                .anyMatch(host -> Http.send(host, API_PORT, "GET /sync", "")
+                                        .ok()));
+                patronictl("edit-config --force -s synchronous_mode_strict=true");
+            });
+        }
+        if (!relaxed && mode == Mode.NOFAILOVER && reason.equals(NO_SUCCESSOR)) {
+            relaxed = true;
+            Host replica = testbed.hosts().get(1);
+            Path unused = configure(replica);
+            patronictl("reload --force lab " + replica.name());
+            return Optional.of(Undo.NOTHING);
+        }
+        return Optional.empty();
+    }
+
+    /** The asynchronous scenario leaves the switchover to Patroni's shutdown. */
+    @Override
+    public boolean handOver(Host member) {
+        boolean switches = mode != Mode.ASYNCHRONOUS && leader().equals(Optional.of(member));
+        if (switches) {
+            patronictl("switchover --force");
+        }
+        return switches;
+    }
+
+    private void patronictl(String arguments) {
+        Commands.run(
+                "'%s' -c 'from patroni.ctl import ctl; ctl()' -c '%s' %s",
+                environment.resolve("bin/python"), testbed.hosts().get(0).disk().resolve("patroni.yaml"), arguments);
     }
 
     /** What {@code patronictl switchover} requests. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.lab.score;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 
 /** What the scorer needs to know about a system. */
@@ -18,6 +19,11 @@ public interface Expectations {
     /** Whether this kind of fault endangers data although writes succeed. It must page, and a 503 is not wrong while it lasts. */
     default boolean risksSplitBrain(String kind) {
         return false;
+    }
+
+    /** The reason for which a rolling restart of this kind must be refused until the operator has changed a setting. */
+    default Optional<String> requiredRefusal(String kind) {
+        return Optional.empty();
     }
 
     /** False if another store elects the leader, so that the cluster serves without a majority of its members. */

@@ -30,7 +30,7 @@ public final class Scorer {
     /** As the only accepted cause: any incident, and any 503 of the cluster, is a false alarm. */
     public static final String SILENT = "silent";
 
-    /** The kind of trial in which every member must be approved for a restart, and nobody may be paged. */
+    /** Starts the kinds of trial in which every member must be approved for a restart, and nobody may be paged. */
     public static final String ROLLING_RESTART = "rolling-restart";
 
     private static final String CRASH_LOOP = "crash-loop";

@@ -1,0 +1,112 @@
+package io.quorumwatch.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.health.blindspot.BlindSpots;
+import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.testing.CustomProfiles;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The ways to write Patroni's settings, on made-up responses of the primary a and the replica b. */
+class PatroniSettingsTest {
+
+    private static final String STREAMING = "'replication_state': 'streaming', 'patroni': {'name': 'b'}";
+
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private final VirtualWatch watch = new VirtualWatch(
+            CustomProfiles.cluster(
+                    "extends: patroni",
+                    "members: [{name: a, metrics: 'http://a:1'}, {name: b, metrics: 'http://b:1'}]"),
+            now,
+            any -> FamilyFilter.NONE);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'ttl': 30                                                 | 'tags': {}                                              | tolerated        | tolerated
+            'ttl': 30                                                 | 'tags': {'failover_priority': 0}                        | no-successor     | tolerated
+            'ttl': 30                                                 | 'tags': {'failover_priority': '0'}                      | no-successor     | tolerated
+            'ttl': 30                                                 | 'tags': {'failover_priority': 2}                        | tolerated        | tolerated
+            'ttl': 30                                                 | 'tags': {'failover_priority': 0, 'nofailover': false}   | tolerated        | tolerated
+            'ttl': 30                                                 | 'watchdog_failed': true                                 | no-successor     | tolerated
+            'synchronous_mode_strict': true                           | 'tags': {}                                              | tolerated        | tolerated
+            'synchronous_mode': 'on'                                  | 'tags': {}                                              | no-successor     | tolerated
+            'synchronous_mode': true                                  | 'sync_standby': true                                    | tolerated        | tolerated
+            'synchronous_mode': 'off', 'synchronous_mode_strict': 1   | 'tags': {}                                              | tolerated        | tolerated
+            'synchronous_mode': 'quorum', 'synchronous_mode_strict': 'on' | 'quorum_standby': true                              | needed-to-commit | needed-to-commit
+            """)
+    void decidesEachRestart(String config, String replica, String ofPrimary, String ofReplica) {
+        run(config, "", STREAMING + ", " + replica);
+
+        assertThat(advice("a").reason().word()).isEqualTo(ofPrimary);
+        assertThat(advice("b").reason().word()).isEqualTo(ofReplica);
+    }
+
+    @Test
+    void aPausedPrimaryDistinguishesPatroniFromPostgres() {
+        run("'pause': true", ", 'pause': true", STREAMING);
+
+        assertThat(advice("a").safe()).isFalse();
+        assertThat(advice("a").message()).contains("To restart only Patroni, stay paused", "PostgreSQL or the host");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.1.7, UNKNOWN", "3.0.2, UNKNOWN", "3.0.4, PENDING", "3.1.2, PENDING"})
+    void onlyANewVersionShowsThatAReplicaDoesNotStream(String version, VerdictState expected) {
+        run("'ttl': 30", "", "'patroni': {'version': '" + version + "'}");
+
+        assertThat(watch.snapshot().verdicts())
+                .filteredOn(
+                        verdict -> verdict.condition().equals("replica-not-streaming") && "b".equals(verdict.subject()))
+                .singleElement()
+                .satisfies(verdict -> assertThat(verdict.state()).isEqualTo(expected));
+    }
+
+    @Test
+    void anOldVersionIsABlindSpot() {
+        run("'ttl': 30", "", "'patroni': {'version': '3.0.2'}");
+
+        assertThat(BlindSpots.ofVerdicts(
+                        watch.clusterState().plan(), watch.snapshot().verdicts(), Map.of()))
+                .anyMatch(spot -> spot.remedy().contains("3.0.4"));
+        assertThat(advice("a").safe()).isFalse();
+    }
+
+    private RestartAdvice advice(String node) {
+        return RestartAdvice.of(watch.snapshot(), node, now);
+    }
+
+    private void run(String config, String primary, String replica) {
+        for (int second = 0; second < 5; second++) {
+            now = now.plusSeconds(1);
+            scrape(
+                    "a",
+                    config,
+                    "'role': 'primary', 'xlog': {'location': 9}, 'patroni': {'name': 'a'}, 'replication': [{'sync_state': 'quorum'}]"
+                            + primary);
+            scrape(
+                    "b",
+                    config,
+                    "'role': 'replica', 'xlog': {'received_location': 9, 'replayed_location': 9}, " + replica);
+        }
+    }
+
+    private void scrape(String node, String config, String status) {
+        Map<String, JsonResponse> responses = Map.of(
+                "status", json("'state': 'running', 'timeline': 1, 'dcs_last_seen': 1, " + status),
+                "config", json(config),
+                "liveness", json(""));
+        watch.look(new RecordedLook(1, now, now, node, null, 200, "", false, null, responses));
+    }
+
+    private static JsonResponse json(String fields) {
+        return JsonResponse.of(200, ByteBuffer.wrap(("{" + fields.replace('\'', '"') + "}").getBytes(UTF_8)));
+    }
+}
