@@ -158,8 +158,13 @@ class ReferenceTablesTest {
         Map<String, String> meanings = new HashMap<>();
         rows("profiles.md", "signals").stream().skip(2).forEach(row -> meanings.put(row.get(0), row.get(1)));
         StringBuilder table = table("Signal", "Meaning", "Required by");
+        String page = Files.readString(Path.of("src/docs/profiles.md"));
+        String namesOnly = page.substring(page.indexOf("These names are also built in"));
         for (Signal signal : Signal.values()) {
             String name = "`" + signal.word() + "`";
+            if (namesOnly.contains(name)) {
+                continue;
+            }
             table.append(row(
                     name,
                     meanings.getOrDefault(name, UNDESCRIBED),

@@ -3,10 +3,14 @@ package io.quorumwatch.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.MockApi;
@@ -14,9 +18,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -170,6 +176,35 @@ class SetupAdviceVertxTest {
 
         assertThat(ended.code()).as(ended.out()).isEqualTo(code);
         assertThat(ended.out()).contains(text).doesNotContain("1 more member");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"400, prometheus is not enabled", "403, denied", "307, ''"})
+    void initRecognizesVaultWithoutMetrics(int status, String body) {
+        member.put("/v1/sys/metrics", status, body);
+        member.put("/v1/sys/health", 429, "{\"sealed\": false, \"standby\": true}");
+
+        Ended ended = CliHarness.ofProgram().run("init", member.address());
+
+        assertThat(ended.code()).isOne();
+        assertThat(ended.err()).contains("status " + status, "disable_hostname", "unauthenticated_metrics_access");
+    }
+
+    @Test
+    void zooKeepersClientPortGetsAHintAboutTheAdminServer() {
+        Look closed = new Look(
+                "zk",
+                new MemberConfig("a", "member", URI.create("http://zk.test:2181"), MemberConfig.Access.PLAIN, null),
+                Instant.EPOCH,
+                Instant.EPOCH,
+                ScrapeFailure.CLOSED,
+                Page.EMPTY,
+                false);
+
+        try (OneShotScraper scraper = new OneShotScraper()) {
+            assertThat(SetupAdvice.hint(scraper, Profiles.load().profile("zookeeper"), closed))
+                    .contains("AdminServer");
+        }
     }
 
     @Test
