@@ -9,7 +9,7 @@ import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Recordings of real two-node Patroni clusters. Those under {@code findings} have no responses of /config and /liveness. */
+/** Recordings of real two-node Patroni clusters. Most of those under {@code findings} have no responses of /config and /liveness. */
 class PatroniCasesTest {
 
     /** Strict mode is on until second 35. The replica m1 is stopped at 39, and is not yet synchronous at 60. */
@@ -97,6 +97,16 @@ class PatroniCasesTest {
         assertThat(run.incidentAt(70).firstCause().next()).contains("Stop no node");
         assertThat(run.adviceAt(70, "pg-2").message()).contains("demotes itself if any node stops");
         assertThat(run.firingAt(86)).containsExactly("dcs-unreachable");
+    }
+
+    /** The loop of the replica pg2 hangs from second 20. The agent's own requests keep refreshing its dcs_last_seen. */
+    @Test
+    void aStuckLoopStaysReported() {
+        Replayed run = Replayed.of("findings/patroni/stuck-loop-over-tls");
+
+        assertThat(run.firstFiring("patroni-stuck").subject()).isEqualTo("pg2");
+        assertThat(run.healthBetween(85, END)).containsExactly(HealthStatus.AFFECTED);
+        assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("patroni-stuck");
     }
 
     /** Patroni gets SIGTERM at second 21, and responds to nothing while it shuts down. */
