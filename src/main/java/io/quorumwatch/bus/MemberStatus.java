@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param peerCertificate the result of checking this member's own peer port
  * @param peerCertificates the results for all listed peer URLs, including those of members that do not respond to scrapes
  * @param snapshotsTo the ids of the members to which this member is sending a snapshot, or has just sent one
+ * @param checks the latest client check of each kind; a failed scrape has them too
  */
 public record MemberStatus(
         @Nullable Connection connection,
@@ -32,7 +33,8 @@ public record MemberStatus(
         @Nullable String probesUnavailable,
         @Nullable PeerCertificate peerCertificate,
         List<PeerCertificate> peerCertificates,
-        List<String> snapshotsTo) {
+        List<String> snapshotsTo,
+        List<ClientCheck> checks) {
 
     /** Nothing is known. */
     public static final MemberStatus NONE = of(null);
@@ -44,6 +46,35 @@ public record MemberStatus(
         // Absent in the JSON of earlier releases.
         peerCertificates = peerCertificates == null ? List.of() : List.copyOf(peerCertificates);
         snapshotsTo = snapshotsTo == null ? List.of() : List.copyOf(snapshotsTo);
+        checks = checks == null ? List.of() : List.copyOf(checks);
+    }
+
+    /** A status without client checks. */
+    public MemberStatus(
+            @Nullable Connection connection,
+            @Nullable Boolean healthy,
+            @Nullable String clusterId,
+            @Nullable List<Peer> members,
+            List<String> knownIds,
+            boolean roleUncertain,
+            @Nullable List<Alarm> alarms,
+            @Nullable String probesUnavailable,
+            @Nullable PeerCertificate peerCertificate,
+            List<PeerCertificate> peerCertificates,
+            List<String> snapshotsTo) {
+        this(
+                connection,
+                healthy,
+                clusterId,
+                members,
+                knownIds,
+                roleUncertain,
+                alarms,
+                probesUnavailable,
+                peerCertificate,
+                peerCertificates,
+                snapshotsTo,
+                List.of());
     }
 
     /** A status without facts about the peer port. */
@@ -73,6 +104,23 @@ public record MemberStatus(
     /** The status of a member whose profile has no probes of its own. */
     public static MemberStatus of(@Nullable Connection connection) {
         return new MemberStatus(connection, null, null, null, List.of(), false, null, null);
+    }
+
+    /** A copy with these client checks. */
+    public MemberStatus withChecks(List<ClientCheck> latest) {
+        return new MemberStatus(
+                connection,
+                healthy,
+                clusterId,
+                members,
+                knownIds,
+                roleUncertain,
+                alarms,
+                probesUnavailable,
+                peerCertificate,
+                peerCertificates,
+                snapshotsTo,
+                latest);
     }
 
     /** Whether the latest new connection got no response. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
@@ -135,6 +136,11 @@ public final class ObservedMember {
     public MemberStatus status() {
         MemberReading last = lastSuccess();
         return last == null ? MemberStatus.NONE : last.status();
+    }
+
+    /** The client checks of the latest reading, even if its scrape failed. */
+    public List<ClientCheck> checks() {
+        return latest == null ? List.of() : latest.status().checks();
     }
 
     /** The member's id in the watched system, if known. */
