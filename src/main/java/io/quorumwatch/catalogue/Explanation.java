@@ -171,7 +171,7 @@ public final class Explanation {
             case CRASH_LOOP ->
                 "A {term:member} has started at least {crash-loop-starts-warning} times in 10 minutes. It "
                         + "pages at {crash-loop-starts-page} starts in 30 minutes. Up to three restarts do not count if they "
-                        + "follow a logged shutdown or repair the {term:member}.";
+                        + "follow a logged shutdown or repair the {term:member}. Nor do up to five rolling restarts of all {term:members}.";
             case RESOURCES_OUTSIDE_BASELINE ->
                 "CPU usage is above {committee-cpu-share} cores (committee server) or {client-cpu-share} "
                         + "cores (client), or resident memory is outside {committee-memory-least-mb} to "

@@ -78,6 +78,7 @@ public final class StartHistory {
 
         boolean mayBePlanned;
         boolean failed;
+        boolean alone;
 
         Start(@Nullable Instant scrapedAt, @Nullable Instant loggedAt, @Nullable Instant previousScrape) {
             this.scrapedAt = scrapedAt;
@@ -323,6 +324,18 @@ public final class StartHistory {
     public long failed(Instant now) {
         return restarts.stream()
                 .filter(start -> start.failed && start.at().isAfter(now.minus(WINDOW)))
+                .count();
+    }
+
+    /** Records that the restart which was scraped at this time overlapped with no peer's. */
+    public void restartedAlone(Instant scrapedAt) {
+        restarts.forEach(start -> start.alone |= scrapedAt.equals(start.scrapedAt));
+    }
+
+    /** The restarts after this time: all, including planned ones, or only those of {@link #restartedAlone}. */
+    public long count(Instant after, boolean onlyAlone) {
+        return restarts.stream()
+                .filter(start -> start.at().isAfter(after) && (start.alone || !onlyAlone))
                 .count();
     }
 

@@ -12,6 +12,13 @@ import org.junit.jupiter.api.Test;
 class RestartRecordingsTest {
 
     @Test
+    void aSecondRollingRestartContinues() {
+        Replayed replayed = Replayed.of("findings/etcd/second-rolling-restart");
+        assertThat(replayed.fired()).doesNotContain("crash-loop");
+        assertThat(replayed.adviceAt(Replayed.END, "m1").safe()).isTrue();
+    }
+
+    @Test
     void nothingIsApprovedBetweenFlaps() {
         Replayed replayed = Replayed.of("findings/etcd/flapping-restart");
         double firstFlap = replayed.secondOf(Instant.parse("2026-12-25T21:56:01Z"));

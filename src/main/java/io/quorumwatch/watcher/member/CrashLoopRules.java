@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
@@ -22,11 +23,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Whether a member keeps restarting, by its scrapes or its log. */
+/**
+ * Whether a member keeps restarting, by its scrapes or its log. A rolling restart does not count: one in which all members of a role
+ * restart, one at a time.
+ */
 final class CrashLoopRules {
 
     private static final Duration WARNING_WINDOW = Duration.ofMinutes(10);
+
+    /** A fault that follows the leader or the load also stops members in turn, so only this many rolling restarts are excused. */
+    private static final int MAX_PASSES = 5;
 
     /** A scrape with any of these reveals a restart. */
     private static final List<Signal> REVEAL_RESTARTS = List.of(
@@ -39,7 +47,11 @@ final class CrashLoopRules {
     private final Map<String, StartHistory> histories = new HashMap<>();
     private final Set<String> revealRestarts = new HashSet<>();
 
+    /** The members whose port has been closed at the same time as a peer's, since they last restarted. */
+    private final Set<String> overlapped = new HashSet<>();
+
     void retain(Set<String> members) {
+        overlapped.retainAll(members);
         histories.keySet().retainAll(members);
         revealRestarts.retainAll(members);
     }
@@ -50,8 +62,20 @@ final class CrashLoopRules {
         }
     }
 
-    void accept(MemberReading reading, WatchPlan plan) {
+    void accept(MemberReading reading, WatchPlan plan, ClusterView view) {
         history(reading.member()).accept(reading, plan);
+        if (reading.provesProcessGone()) {
+            peers(view, reading.member(), reading.role())
+                    .filter(peer -> peer.observed().stopped())
+                    .forEach(peer -> overlapped.addAll(List.of(peer.name(), reading.member())));
+        } else if (reading.restarted() && !overlapped.remove(reading.member())) {
+            // A supervisor can restart all members between two scrapes.
+            double started = reading.signals().get(Signal.START_TIME);
+            if (peers(view, reading.member(), reading.role())
+                    .noneMatch(peer -> Math.abs(peer.signals().get(Signal.START_TIME) - started) < 1)) {
+                history(reading.member()).restartedAlone(reading.answeredAt());
+            }
+        }
         if (!revealRestarts.contains(reading.member())
                 && REVEAL_RESTARTS.stream().anyMatch(reading.signals()::has)) {
             revealRestarts.add(reading.member());
@@ -66,11 +90,31 @@ final class CrashLoopRules {
         return histories.computeIfAbsent(member, name -> new StartHistory());
     }
 
-    void assess(Instant now, WatchPlan plan, MemberView member, Findings findings) {
+    private static Stream<MemberView> peers(ClusterView view, String name, String role) {
+        return view.members().stream()
+                .filter(peer -> peer.role().equals(role) && !peer.name().equals(name));
+    }
+
+    /** The latest of the given restarts after a time: as many as rolling restarts do not explain. */
+    private List<Instant> beyondPasses(List<Instant> restarts, Instant after, ClusterView view, MemberView member) {
+        List<Instant> within = restarts.stream().filter(after::isBefore).toList();
+        if (within.isEmpty()) {
+            return within;
+        }
+        StartHistory own = history(member.name());
+        long passes = peers(view, member.name(), member.role())
+                .mapToLong(peer -> history(peer.name()).count(after, true))
+                .min()
+                .orElse(0);
+        long beyond = own.count(after, false) - Math.min(MAX_PASSES, Math.min(passes, own.count(after, true)));
+        return within.subList((int) Math.max(0, within.size() - beyond), within.size());
+    }
+
+    void assess(Instant now, WatchPlan plan, ClusterView view, MemberView member, Findings findings) {
         StartHistory history = history(member.name());
-        List<Instant> restarts = history.unplanned(now);
+        List<Instant> restarts = beyondPasses(history.unplanned(now), now.minus(StartHistory.WINDOW), view, member);
         long recent =
-                restarts.stream().filter(now.minus(WARNING_WINDOW)::isBefore).count();
+                beyondPasses(restarts, now.minus(WARNING_WINDOW), view, member).size();
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
                 .number("starts_in_10_minutes", (double) recent)
                 .number("starts_in_30_minutes", restarts.size())

@@ -87,7 +87,7 @@ public final class MemberRules implements Rules {
 
     @Override
     public void read(ClusterView view, MemberReading reading) {
-        crashLoop.accept(reading, plan);
+        crashLoop.accept(reading, plan, view);
         if (reading.provesProcessGone() || reading.restarted()) {
             takesPartSince.remove(reading.member());
         }
@@ -146,7 +146,7 @@ public final class MemberRules implements Rules {
 
     @Override
     public void assessScrape(Instant now, ClusterView view, MemberView member, Findings findings) {
-        crashLoop.assess(now, plan, member, findings);
+        crashLoop.assess(now, plan, view, member, findings);
         if (!member.hasPage()) {
             return; // Known from its log only: there is no page that could fail.
         }

@@ -13,8 +13,12 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.judge.Scene;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MemberRulesTest {
@@ -316,6 +320,59 @@ class MemberRulesTest {
         scene.expectFiring(CRASH_LOOP, "server-2", Severity.PAGE);
         assertThat(scene.verdict(CRASH_LOOP, "server-2").number("failed_starts"))
                 .isEqualTo(3);
+    }
+
+    @Test
+    void rollingRestartsInAnyOrderAreNoCrashLoopButRepeatedExitsAfterThemAre() {
+        for (int seed = 0; seed < 25; seed++) {
+            Random random = new Random(seed);
+            int size = 2 + random.nextInt(4);
+            boolean logged = random.nextBoolean();
+            Scene rolled = Scene.committee(size);
+            rolled.run(30);
+            List<Integer> order =
+                    new ArrayList<>(IntStream.rangeClosed(1, size).boxed().toList());
+            for (int pass = random.nextInt(5); pass >= 0; pass--) {
+                Collections.shuffle(order, random);
+                for (int member : order) {
+                    if (logged) {
+                        rolled.logs(member, EventKind.SHUTTING_DOWN, Map.of());
+                    }
+                    restart(rolled, List.of(member), 1 + random.nextInt(5), 4 + random.nextInt(25));
+                }
+            }
+            assertThat(rolled.everFired()).as("seed %d", seed).noneMatch(CRASH_LOOP::isOf);
+            for (int exit = 0; exit < 3; exit++) {
+                restart(rolled, List.of(1), 2, 20);
+            }
+            rolled.expectFiring(CRASH_LOOP, "server-1", Severity.PAGE);
+            rolled.expect(CRASH_LOOP, "server-2", VerdictState.OK);
+        }
+    }
+
+    @Test
+    void membersThatKeepExitingTogetherAreACrashLoop() {
+        scene.run(30);
+        for (int exit = 0; exit < 3; exit++) {
+            restart(scene, List.of(1, 2, 3), 2, 20);
+        }
+        scene.expectFiring(CRASH_LOOP, "server-3", Severity.PAGE);
+    }
+
+    @Test
+    void membersThatNeverStopExitingInTurnAreACrashLoop() {
+        scene.run(30);
+        for (int exit = 0; exit < 8 * 3; exit++) {
+            restart(scene, List.of(1 + exit % 3), 2, 10);
+        }
+        scene.expectFiring(CRASH_LOOP, "server-3", Severity.PAGE);
+    }
+
+    private static void restart(Scene scene, List<Integer> members, int downSeconds, int upSeconds) {
+        members.forEach(member -> scene.actor(member).fails(ScrapeFailure.REFUSED));
+        scene.run(downSeconds);
+        members.forEach(member -> scene.actor(member).restarts());
+        scene.run(upSeconds);
     }
 
     @Test
