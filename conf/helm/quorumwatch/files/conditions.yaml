@@ -66,4 +66,4 @@ zksync: [member-down, connections-failing, certificate-expiring, member-booting,
 zookeeper: [leader-absent, leader-multiple, leader-churn, bond-missing, partition,
   bond-flapping, quorum-lost, quorum-margin, member-lagging, catch-up-stuck, fsync-slow,
   member-not-serving, member-down, connections-failing, certificate-expiring, member-booting,
-  watcher-blind, cluster-not-ready, digest-mismatch, file-descriptors-low]
+  watcher-blind, cluster-not-ready, digest-mismatch, connections-rejected, file-descriptors-low]

@@ -247,6 +247,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: a running member does not accept new connections{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A member responds on the agent's existing connection, but not on a new one. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchConnectionsRejected
+        expr: quorumwatch:condition_firing:alerting{condition="connections-rejected"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the server rejects client connections{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: An address has reached maxClientCnxns, or the server has reached maxCnxns or its connection throttle. This text quotes default thresholds; the cluster's may differ. Search the log of the server for "Too many connections", which names the address. Fix that client if it leaks connections; if many clients share the address, raise `maxClientCnxns` in zoo.cfg. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCorruptionAlarm
         expr: quorumwatch:condition_firing:alerting{condition="corruption-alarm"}
         labels:
@@ -260,7 +267,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a member keeps restarting{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes. Up to three restarts do not count if they follow a logged shutdown or repair the member. This text quotes default thresholds; the cluster's may differ. To find out why it keeps exiting, search the log of the member on its host for "panic|fatal|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes. Up to three restarts do not count if they follow a logged shutdown or repair the member. Nor do up to five rolling restarts of all members. This text quotes default thresholds; the cluster's may differ. To find out why it keeps exiting, search the log of the member on its host for "panic|fatal|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCrossSafetyViolated
         expr: quorumwatch:condition_firing:alerting{condition="cross-safety-violated"}
         labels:
