@@ -47,6 +47,22 @@ public interface Cluster extends AutoCloseable {
         return List.of();
     }
 
+    /** The value of the cluster's {@code write-check} key in the fault matrix. */
+    default String writeCheck() {
+        return "true";
+    }
+
+    /** Makes a member of a secure cluster use the certificate that is now in its file. */
+    default void reloadCertificates(Host member) {
+        member.kill();
+        start(member);
+    }
+
+    /** Makes a secure cluster reject the agent, but not the lab's client. The default needs a server that requires client certificates. */
+    default Undo revokeAgentCredentials() {
+        return testbed().certificates().distrustAgent();
+    }
+
     /** Ends the cluster's own threads. The testbed ends its processes. */
     @Override
     default void close() {}

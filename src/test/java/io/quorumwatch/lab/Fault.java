@@ -3,6 +3,7 @@ package io.quorumwatch.lab;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Undo;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -35,7 +36,9 @@ public record Fault(String kind, Target target, Set<Trait> traits, Injector inje
         /** The lab restarts each member in turn, as soon as the agent approves. */
         ROLLING,
         /** Needs a cluster of two members. */
-        TWO_MEMBERS
+        TWO_MEMBERS,
+        /** Part of the {@link Matrix}. */
+        MATRIX
     }
 
     @FunctionalInterface
@@ -54,6 +57,12 @@ public record Fault(String kind, Target target, Set<Trait> traits, Injector inje
 
     public Fault lasting(Duration other) {
         return new Fault(kind, target, traits, injector, other);
+    }
+
+    Fault with(Trait trait) {
+        Set<Trait> more = EnumSet.of(trait);
+        more.addAll(traits);
+        return new Fault(kind, target, more, injector, duration);
     }
 
     boolean is(Trait trait) {

@@ -54,6 +54,11 @@ final class Lab implements Callable<Integer> {
     @Option(names = "--kinds", split = ",", paramLabel = "KIND", description = "Only these kinds; A+B is a pair")
     private @Nullable List<String> kinds;
 
+    @Option(
+            names = "--matrix",
+            description = "Run the faults that all systems share, with TLS, ACLs and write-check on")
+    private boolean matrix;
+
     @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
     private int parallel = 8;
 
@@ -142,6 +147,10 @@ final class Lab implements Callable<Integer> {
                 output == null || !Files.exists(output),
                 output + " already exists; choose another directory with --to");
         List<String> chosen = kinds == null ? List.of() : kinds;
+        if (matrix) {
+            require(count == null, "--matrix and --faults exclude each other");
+            return Plan.fixed(Matrix.faults(system), chosen, seed);
+        }
         if (count == null && system.seededTrials() == 0) {
             return Plan.fixed(system.faults(), chosen, seed);
         }

@@ -57,6 +57,7 @@ record Plan(int number, List<Fault> faults, int size, RestartTime restart, long 
         List<Plan> plans = new ArrayList<>();
         for (List<Fault> faults : round(known, kinds)) {
             boolean spares = faults.get(0).target() != Target.ALL
+                    && !faults.get(0).is(Trait.MATRIX)
                     && !faults.get(0).kind().equals(Scenarios.LEADER_TRANSFER);
             int size = faults.get(0).is(Trait.TWO_MEMBERS) ? 2 : 3;
             plans.add(new Plan(

@@ -1,6 +1,7 @@
 package io.quorumwatch.lab;
 
 import io.quorumwatch.lab.score.Scorer;
+import io.quorumwatch.lab.score.ServicePromises;
 import io.quorumwatch.lab.testbed.Undo;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public final class Scenarios {
                 .toList();
     }
 
-    /** The accepted causes of the standard and further scenarios. */
+    /** The accepted causes of the standard and further scenarios, and of the {@link Matrix}. */
     public static Set<String> acceptedCauses(String kind) {
         return switch (kind) {
             case "idle", LEADER_TRANSFER -> Set.of(Scorer.SILENT);
@@ -46,6 +47,27 @@ public final class Scenarios {
             case "kill-follower", "kill-leader", "kill-majority" -> Set.of("member-stopped");
             case "freeze-follower", "freeze-leader" -> Set.of("member-frozen");
             case "isolate-follower", "isolate-leader", "isolate-all" -> Set.of("network-partition");
+            case "bridge" -> Set.of(Scorer.NO_INCIDENT, "link-cut", "network-partition");
+            case "one-way-inbound", "one-way-outbound" ->
+                Set.of(Scorer.NO_INCIDENT, "link-one-way", "network-partition");
+            case "flapping-follower", "flapping-leader", "flapping-host" -> Set.of(Scorer.NO_INCIDENT, "link-flapping");
+            case "lossy" -> Set.of(Scorer.NO_INCIDENT, "network-slow", "link-flapping");
+            case "throttled" -> Set.of(Scorer.NO_INCIDENT, "network-slow");
+            case "slow-disk-follower", "slow-disk-leader", "slow-disk-all" -> Set.of(Scorer.NO_INCIDENT, "disk-slow");
+            case "stalled-disk-follower", "stalled-disk-leader" ->
+                Set.of(Scorer.NO_INCIDENT, "disk-stalled", "requests-stuck", "client-requests-failing");
+            case "full-disk", "full-disks" ->
+                Set.of(
+                        Scorer.NO_INCIDENT,
+                        "member-stopped",
+                        "crash-loop",
+                        "leaders-falling",
+                        "client-requests-failing");
+            case "certificates-expired" -> Set.of("certificate-expired", "peer-certificate-invalid");
+            case ServicePromises.CREDENTIALS_REVOKED ->
+                Set.of("credentials-rejected", "client-certificate-required", "certificate-untrusted");
+            case ServicePromises.MONITORING_BLOCKED -> Set.of("monitoring-port-closed", "watcher-cut-off");
+            case "overload" -> Set.of(Scorer.NO_INCIDENT, "client-overload");
             default -> throw new IllegalArgumentException("no accepted causes for " + kind);
         };
     }

@@ -36,6 +36,10 @@ final class Trial {
     private static final Duration MEMBER_RECOVERY = Duration.ofSeconds(20);
 
     private static final Duration CLUSTER_RECOVERY = Duration.ofSeconds(35);
+
+    /** The matrix has many trials, so each ends soon after its repair. */
+    private static final Duration MATRIX_RECOVERY = Duration.ofSeconds(5);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** The command {@code safe-to-restart --wait} asks at this interval. */
@@ -67,21 +71,23 @@ final class Trial {
         Path logs = Files.createDirectories(directory.resolve("logs"));
         Truth truth;
         Observed observed;
-        try (Testbed testbed = new Testbed(plan.number(), plan.size(), logs);
+        try (Testbed testbed = new Testbed(plan.number(), plan.size(), logs, plan.has(Trait.MATRIX));
                 Cluster cluster = system.create(testbed, plan.faults())) {
             List<Host> hosts = testbed.hosts();
             hosts.forEach(cluster::start);
             cluster.initialize();
             Time.require(
                     "the cluster has formed", TIMEOUT, () -> hosts.stream().allMatch(host -> cluster.write(host, 1)));
+            List<String> settings = new ArrayList<>(cluster.settings());
+            if (plan.has(Trait.MATRIX)) {
+                settings.add("write-check: " + cluster.writeCheck());
+            }
             String entry = "- {name: %s, profile: %s, members: [%s]%s}\n"
                     .formatted(
                             plan.name(),
                             system.name(),
                             hosts.stream().map(cluster::configuration).collect(Collectors.joining(", ")),
-                            cluster.settings().stream()
-                                    .map(setting -> ", " + setting)
-                                    .collect(Collectors.joining()));
+                            settings.stream().map(setting -> ", " + setting).collect(Collectors.joining()));
             ClusterConfig config = ConfigLoader.parse(
                             "clusters:\n" + entry, directory.resolve("lab.yaml"), TestClusters.VOCABULARY)
                     .clusters()
@@ -153,7 +159,8 @@ final class Trial {
                 repairedAt,
                 Time.now(),
                 restarts,
-                client.writes());
+                client.writes(),
+                plan.has(Trait.MATRIX));
     }
 
     private List<Host> targets(Fault fault, Host leader, List<Host> followers) {
@@ -233,6 +240,10 @@ final class Trial {
 
     /** A cluster that does not recover in time is scored as it is. */
     private void awaitRecovery() {
+        if (plan.has(Trait.MATRIX)) {
+            boolean unused = Time.await(CLUSTER_RECOVERY, () -> agent.isServing() && client.servedFor(MATRIX_RECOVERY));
+            return;
+        }
         boolean unused =
                 Time.await(TIMEOUT, () -> client.servedFor(agent.isServing() ? MEMBER_RECOVERY : CLUSTER_RECOVERY));
     }

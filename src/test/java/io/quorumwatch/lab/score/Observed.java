@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a live or replayed agent reported about one cluster. Each list is in order of time, in epoch milliseconds.
@@ -24,6 +26,13 @@ public record Observed(
 
     public static final String FILE = "observed.json";
 
+    Optional<IncidentChange> openAt(long at) {
+        return incidents.stream()
+                .filter(change -> change.at() <= at)
+                .reduce((earlier, later) -> later)
+                .filter(change -> !change.resolved());
+    }
+
     public record Status(long at, int code, String reason) {
 
         /** Appends the status if it differs from the last one. */
@@ -37,7 +46,7 @@ public record Observed(
 
     public record Advice(long at, String member, boolean safe, String reason) {}
 
-    /** An incident with its first cause. */
+    /** An incident with its first cause. The impact is null or empty if there was none. */
     public record IncidentChange(
             long at,
             String id,
@@ -45,7 +54,8 @@ public record Observed(
             String cause,
             List<String> subjects,
             List<String> conditions,
-            boolean pages) {
+            boolean pages,
+            @Nullable String impact) {
 
         /** Reads an incident in the JSON form of the API. */
         public static IncidentChange of(long at, JsonNode incident) {
@@ -57,7 +67,8 @@ public record Observed(
                     texts(incident.at("/causes/0/subjects")),
                     texts(incident.path("conditions")),
                     List.of("page", "critical")
-                            .contains(incident.path("severity").asText()));
+                            .contains(incident.path("severity").asText()),
+                    incident.at("/impact/service").asText().replace('_', '-'));
         }
 
         /** Appends the change if it differs from the last one of the same incident. */
@@ -65,8 +76,8 @@ public record Observed(
             boolean repeats = changes.stream()
                     .filter(change -> change.id.equals(id))
                     .reduce((earlier, later) -> later)
-                    .filter(last ->
-                            last.equals(new IncidentChange(last.at, id, resolved, cause, subjects, conditions, pages)))
+                    .filter(last -> last.equals(
+                            new IncidentChange(last.at, id, resolved, cause, subjects, conditions, pages, impact)))
                     .isPresent();
             if (!repeats) {
                 changes.add(this);

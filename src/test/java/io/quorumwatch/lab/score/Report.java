@@ -4,8 +4,10 @@ import io.quorumwatch.lab.score.Score.Check;
 import io.quorumwatch.lab.score.Score.Samples;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,6 +39,11 @@ public record Report(List<Score> scores) {
         }
         lines.addAll(List.of("", "| Measure | Result | Target |", "|---|---|---|"));
         lines.addAll(totals());
+        if (scores.stream().anyMatch(score -> score.truth().matrix())) {
+            for (Check check : EnumSet.range(Check.HIDDEN_OUTAGE, Check.FALSE_PAGE)) {
+                lines.add("| Faults with: %s | %d | 0 |".formatted(check.label, trialsWith(check)));
+            }
+        }
         return String.join("\n", lines);
     }
 
@@ -67,7 +74,8 @@ public record Report(List<Score> scores) {
         observed.incidents()
                 .forEach(change -> at.apply(change.at())
                         .add("incident " + (change.resolved() ? "resolved: " : change.pages() ? "pages: " : "open: ")
-                                + change.diagnosis() + " " + change.conditions()));
+                                + change.diagnosis() + " " + change.conditions() + " "
+                                + Objects.toString(change.impact(), "")));
         Map<String, String> lastAdvice = new TreeMap<>();
         for (Observed.Advice advice : observed.advice()) {
             if (!advice.reason().equals(lastAdvice.put(advice.member(), advice.reason()))) {

@@ -32,7 +32,11 @@ public record Score(
         DATA_LOSS("false data-loss alert"),
         NO_PAGE("missing page"),
         FALSE_ALARM("false alarm"),
-        REFUSED_RESTART("restart never approved");
+        REFUSED_RESTART("restart never approved"),
+        HIDDEN_OUTAGE("hidden outage"),
+        FALSE_OUTAGE("false outage"),
+        WRONG_IMPACT("outage called serving"),
+        FALSE_PAGE("false page");
 
         final String label;
 

@@ -79,10 +79,15 @@ public final class Scorer {
             checkApprovals();
         }
         misses.addAll(RoutineOperations.misses(truth, observed, expectations));
+        if (truth.matrix()) {
+            misses.addAll(ServicePromises.misses(truth, observed, expectations.election()));
+        }
         checkResolutions();
         checkDataLoss();
         if (risksSplitBrain()
-                && openAt(truth.diagnosisUntil()).filter(IncidentChange::pages).isEmpty()) {
+                && observed.openAt(truth.diagnosisUntil())
+                        .filter(IncidentChange::pages)
+                        .isEmpty()) {
             miss(Check.NO_PAGE, "no incident paged for the risk of a split brain");
         }
         List<Long> detections = new ArrayList<>();
@@ -107,7 +112,9 @@ public final class Scorer {
             boolean serves = isHit(subject, at)
                     ? client.serves(from, until)
                     : client.servesDespiteElection(from, until, electionMillis);
-            boolean eitherIsRight = serves && check == Check.HEALTH && risksSplitBrain() && from <= truth.repairedAt();
+            boolean eitherIsRight = serves
+                    && from <= truth.repairedAt()
+                    && (ServicePromises.blindsAgent(truth) || (check == Check.HEALTH && risksSplitBrain()));
             if (!eitherIsRight && (serves || client.fails(from, until))) {
                 scored++;
                 Status status = statusAt(statuses, at);
@@ -139,7 +146,7 @@ public final class Scorer {
     private String checkCause() {
         Map<String, List<IncidentChange>> seconds = new LinkedHashMap<>();
         for (long at = truth.diagnosisUntil(); at >= truth.diagnosisFrom(); at -= SECOND) {
-            openAt(at)
+            observed.openAt(at)
                     .ifPresent(open -> seconds.computeIfAbsent(open.diagnosis(), key -> new ArrayList<>())
                             .add(open));
         }
@@ -289,13 +296,6 @@ public final class Scorer {
         }
     }
 
-    private Optional<IncidentChange> openAt(long at) {
-        return observed.incidents().stream()
-                .filter(change -> change.at() <= at)
-                .reduce((earlier, later) -> later)
-                .filter(change -> !change.resolved());
-    }
-
     private Optional<Long> firstWith(int code, long from, long until) {
         return statusAt(observed.health(), from).code() == code
                 ? Optional.of(from)
@@ -305,7 +305,7 @@ public final class Scorer {
                         .findFirst();
     }
 
-    private static Status statusAt(List<Status> changes, long at) {
+    static Status statusAt(List<Status> changes, long at) {
         return changes.stream()
                 .filter(status -> status.at() <= at)
                 .reduce((earlier, later) -> later)

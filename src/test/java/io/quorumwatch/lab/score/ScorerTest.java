@@ -31,6 +31,7 @@ class ScorerTest {
     private List<Status> health = statuses();
     private List<IncidentChange> incidents = List.of(open(8, "member-stopped", "m0"), resolved(70));
     private boolean splitBrain;
+    private boolean matrix;
     private String fault = "kill";
     private Set<String> accepted = Set.of("member-stopped");
 
@@ -127,7 +128,8 @@ class ScorerTest {
         assertThat(missed()).containsExactly(Check.REFUSED_RESTART, Check.REFUSED_RESTART, Check.REFUSED_RESTART);
         MEMBERS.forEach(member -> restarts.add(new Restart(member, 80_000, 85_000, true)));
         assertThat(missed()).isEmpty();
-        incidents = List.of(new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of(), true));
+        incidents =
+                List.of(new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of(), true, null));
         assertThat(missed()).containsExactly(Check.FALSE_ALARM);
     }
 
@@ -136,7 +138,8 @@ class ScorerTest {
         splitBrain = true;
         health = statuses(20, 65);
         assertThat(missed()).containsExactly(Check.NO_PAGE);
-        incidents = List.of(new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of(), true));
+        incidents =
+                List.of(new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of(), true, null));
         assertThat(missed()).isEmpty();
     }
 
@@ -163,9 +166,39 @@ class ScorerTest {
     }
 
     @Test
+    void findsAnOutageThatTheMatrixHidesOrCallsServing() {
+        matrix = true;
+        MEMBERS.forEach(member -> fails(member, 0, 60));
+        incidents = List.of(saying("serving", false));
+        health = statuses(40, 65);
+        assertThat(missed()).contains(Check.HIDDEN_OUTAGE, Check.WRONG_IMPACT);
+        incidents = List.of(saying("not-serving", true), resolved(70));
+        health = statuses(34, 65);
+        assertThat(missed())
+                .doesNotContain(Check.HIDDEN_OUTAGE, Check.WRONG_IMPACT, Check.FALSE_OUTAGE, Check.FALSE_PAGE);
+    }
+
+    @Test
+    void aBlindAgentMayPageButNotDeclareAnOutage() {
+        matrix = true;
+        fails("m0", 0, 0);
+        health = statuses(5, 65);
+        incidents = List.of(saying("unknown", true));
+        assertThat(missed()).contains(Check.FALSE_PAGE, Check.HEALTH);
+        fault = ServicePromises.CREDENTIALS_REVOKED;
+        assertThat(missed()).isEmpty();
+        incidents = List.of(saying("not-serving", true));
+        assertThat(missed()).containsExactly(Check.FALSE_OUTAGE);
+    }
+
+    private static IncidentChange saying(String impact, boolean pages) {
+        return new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of(), pages, impact);
+    }
+
+    @Test
     void findsAFalseDataLossAlert() {
-        incidents = List.of(
-                new IncidentChange(8000, "i", false, "member-stopped", List.of("m0"), List.of("history-lost"), false));
+        incidents = List.of(new IncidentChange(
+                8000, "i", false, "member-stopped", List.of("m0"), List.of("history-lost"), false, null));
         assertThat(missed()).containsExactly(Check.DATA_LOSS);
     }
 
@@ -216,11 +249,11 @@ class ScorerTest {
     }
 
     private static IncidentChange open(int second, String cause, String... subjects) {
-        return new IncidentChange(second * 1000L, "i", false, cause, List.of(subjects), List.of(), false);
+        return new IncidentChange(second * 1000L, "i", false, cause, List.of(subjects), List.of(), false, null);
     }
 
     private static IncidentChange resolved(int second) {
-        return new IncidentChange(second * 1000L, "i", true, "member-stopped", List.of("m0"), List.of(), false);
+        return new IncidentChange(second * 1000L, "i", true, "member-stopped", List.of("m0"), List.of(), false, null);
     }
 
     private List<Check> missed() {
@@ -237,7 +270,8 @@ class ScorerTest {
                 60_000,
                 110_000,
                 restarts,
-                writes);
+                writes,
+                matrix);
         return Scorer.score(truth, new Observed(health, readiness, incidents, advice, 0, 0), new Expectations() {
             @Override
             public Set<String> acceptedCauses(String kind) {

@@ -10,6 +10,7 @@ import java.util.Map;
  * @param diagnosisFrom start of the period in which the first cause is scored
  * @param diagnosisUntil its end; the lab restarts no member before this time
  * @param writes by member, in order
+ * @param matrix whether the trial is one of the fault matrix
  */
 public record Truth(
         String cluster,
@@ -20,7 +21,8 @@ public record Truth(
         long repairedAt,
         long endedAt,
         List<Restart> restarts,
-        Map<String, List<Write>> writes) {
+        Map<String, List<Write>> writes,
+        boolean matrix) {
 
     public static final String FILE = "truth.json";
 

@@ -4,13 +4,17 @@ import io.quorumwatch.testing.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** The machine of one member: a network namespace, a tmpfs as its disk, and at most one server with its child processes. */
@@ -23,6 +27,7 @@ public final class Host implements AutoCloseable {
     private final String namespace;
     private final Path disk;
     private final Path log;
+    private final Map<Integer, SSLContext> tlsPorts = new ConcurrentHashMap<>();
     private volatile @Nullable Process process;
 
     /** Each host has a subnet of its own, so that all traffic between members is routed, and can be filtered, by the lab. */
@@ -50,6 +55,16 @@ public final class Host implements AutoCloseable {
 
     public String address() {
         return subnet + ".2";
+    }
+
+    /** Makes {@link Http} use TLS on this port. */
+    public void useTls(int port, PeerCertificates certificates) {
+        tlsPorts.put(port, certificates.clientContext());
+    }
+
+    Socket newSocket(int port) throws IOException {
+        SSLContext tls = tlsPorts.get(port);
+        return tls == null ? new Socket() : tls.getSocketFactory().createSocket();
     }
 
     /** The lab's end of the link to this host. */
@@ -118,7 +133,7 @@ public final class Host implements AutoCloseable {
         Commands.run("for pid in $(ip netns pids %s); do kill -%s $pid 2>/dev/null || true; done", namespace, signal);
     }
 
-    /** Delays every fsync and fdatasync of the running process. */
+    /** Delays every fsync and fdatasync of the host's processes, and of those that they start. */
     public Undo delaySync(Duration delay) {
         Process tracer = launch(List.of(
                 "strace",
@@ -127,7 +142,12 @@ public final class Host implements AutoCloseable {
                 "--output=/dev/null",
                 "--trace=fsync,fdatasync",
                 "--inject=fsync,fdatasync:delay_enter=" + delay.toMillis() + "ms",
-                "--attach=" + running().pid()));
+                "--attach="
+                        + String.join(
+                                ",",
+                                Commands.output("ip netns pids %s", namespace)
+                                        .lines()
+                                        .toList())));
         if (Time.await(Duration.ofMillis(500), () -> !tracer.isAlive())) {
             throw new IllegalStateException("strace could not attach; see " + log);
         }

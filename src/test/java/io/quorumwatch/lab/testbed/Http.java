@@ -66,7 +66,8 @@ public final class Http {
         for (String header : headers) {
             text.append(header).append("\r\n");
         }
-        try (Socket socket = new Socket()) {
+        try (Socket socket = host.newSocket(port)) {
+            socket.bind(new InetSocketAddress(Testbed.CLIENT_ADDRESS, 0));
             socket.connect(new InetSocketAddress(host.address(), port), (int) timeout.toMillis());
             socket.setSoTimeout((int) Math.max(1, deadline - Time.now()));
             socket.getOutputStream().write((text + "\r\n" + body).getBytes(StandardCharsets.UTF_8));

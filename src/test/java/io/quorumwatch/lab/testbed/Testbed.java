@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The hosts of one cluster and the network between them. Faults spare the traffic of the agent and the client unless stated. */
 public final class Testbed implements AutoCloseable {
@@ -14,6 +15,9 @@ public final class Testbed implements AutoCloseable {
 
     static final Path ROOT = Path.of("/run/lab");
 
+    /** The source address of the lab's HTTP client, which lets a fault tell it from the agent. */
+    static final String CLIENT_ADDRESS = "10.0.0.1";
+
     private static final AtomicInteger TABLES = new AtomicInteger();
 
     private final List<Host> hosts = new ArrayList<>();
@@ -21,9 +25,12 @@ public final class Testbed implements AutoCloseable {
     private final int cluster;
     private final Path logs;
     private final Path files;
+    private final boolean secure;
+    private @Nullable PeerCertificates certificates;
 
     /** Creates the hosts. The cluster number must be unique in the run. */
-    public Testbed(int cluster, int size, Path logs) {
+    public Testbed(int cluster, int size, Path logs, boolean secure) {
+        this.secure = secure;
         this.cluster = cluster;
         this.logs = logs;
         files = ROOT.resolve("c" + cluster);
@@ -39,11 +46,26 @@ public final class Testbed implements AutoCloseable {
                 || !Commands.output("ip -o address").isBlank()) {
             throw new IllegalStateException("the lab needs namespaces of its own; start it with scripts/benchmark");
         }
-        Commands.run("ip link set dev lo up; echo 1 >/proc/sys/net/ipv4/ip_forward");
+        Commands.run(
+                "ip link set dev lo up; ip address add %s/32 dev lo; echo 1 >/proc/sys/net/ipv4/ip_forward",
+                CLIENT_ADDRESS);
     }
 
     public List<Host> hosts() {
         return List.copyOf(hosts);
+    }
+
+    /** Whether the cluster must run with TLS and access control. */
+    public boolean isSecure() {
+        return secure;
+    }
+
+    /** The cluster's certificates. The first call issues them, with these DNS names beside each host's address. */
+    public synchronized PeerCertificates certificates(String... names) {
+        if (certificates == null) {
+            certificates = new PeerCertificates(this, names);
+        }
+        return certificates;
     }
 
     /** Adds a host that is not a member, such as that of an external store. */
@@ -83,6 +105,13 @@ public final class Testbed implements AutoCloseable {
         return Undo.all(List.of(
                 filter("prerouting", "ip saddr " + host.address() + " drop"),
                 filter("postrouting", "ip daddr " + host.address() + " drop")));
+    }
+
+    /** Drops the agent's packets to one port of the host, but not those of the lab's HTTP client or of other hosts. */
+    public Undo blockAgent(Host host, int port) {
+        return filter(
+                "output",
+                "ip saddr != " + CLIENT_ADDRESS + " ip daddr " + host.address() + " tcp dport " + port + " drop");
     }
 
     /** Limits what the host receives from its peers. */
