@@ -128,6 +128,11 @@
       <artifactId>vertx-hazelcast</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-health-check</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Newer than the version of vertx-hazelcast: 5.7 can turn off reflective deserialization. -->
     <dependency>
       <groupId>com.hazelcast</groupId>

@@ -37,18 +37,18 @@ public final class Agents {
 
     /** Creates an agent that exports its metrics through the registry while it is deployed. */
     public static Agent fromFile(Path file, PrometheusMeterRegistry registry) throws InvalidConfigException {
-        Profiles profiles = Profiles.load();
-        AgentConfig config = loadConfig(file, profiles);
-        return new Agent(config, registry, profiles, new SystemClock(), loadWebConfig(config), List.of());
+        AgentConfig config = loadConfig(file);
+        return new Agent(config, registry, Profiles.load(), new SystemClock(), loadWebConfig(config), List.of());
     }
 
     /** Loads and validates a configuration, for example for {@link Agent#reload(AgentConfig)}. */
     public static AgentConfig loadConfig(Path file) throws InvalidConfigException {
-        return loadConfig(file, Profiles.load());
+
+        return ConfigLoader.load(file, vocabulary());
     }
 
-    private static AgentConfig loadConfig(Path file, Profiles profiles) throws InvalidConfigException {
-        return ConfigLoader.load(file, new ProfileVocabulary(profiles, Condition.keysOfClusters(), Limit.ranges()));
+    static ProfileVocabulary vocabulary() {
+        return new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
     }
 
     /** Loads the TLS settings and users of {@code http.web-config-file}; without that key the server is open. */

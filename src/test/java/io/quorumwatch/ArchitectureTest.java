@@ -112,10 +112,10 @@ class ArchitectureTest {
     void onlyTheAgentAndTheCommandsKnowHowItIsPutTogether() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.quorumwatch", in("cli"))
+                .resideOutsideOfPackages("io.quorumwatch", in("wiring"), in("cli"))
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("io.quorumwatch")
+                .resideInAnyPackage("io.quorumwatch", in("wiring"))
                 .because("a part that knew the whole could not be tested or used without it")
                 .check(CLASSES);
     }

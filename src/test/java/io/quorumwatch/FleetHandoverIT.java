@@ -21,6 +21,7 @@ import io.quorumwatch.testing.chain.FakeNode;
 import io.quorumwatch.testing.chain.FakeProvider;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.wiring.AgentRuntime;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -88,8 +89,8 @@ class FleetHandoverIT {
         vertx.eventBus().<Incident>localConsumer(Addresses.INCIDENT, message -> published.add(message.body()));
         PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
         FleetTransport transport = network.join(name);
-        Agent agent =
-                new Agent(config, registry, Profiles.load(), new SystemClock(), WebConfig.OPEN, List.of(), transport);
+        Agent agent = new Agent(new AgentRuntime(
+                config, registry, Profiles.load(), new SystemClock(), WebConfig.OPEN, List.of(), transport));
         assertThat(await(vertx.deployVerticle(agent))).isNotNull();
         return new Running(agent, registry, transport);
     }

@@ -56,6 +56,7 @@ public final class HealthAggregator extends VerticleBase {
     private HealthOverlay overlay = own -> own;
     private Runnable teardown = () -> {};
     private @Nullable Alarm soon;
+    private boolean intercepting;
     private boolean waiting;
     private long shownNanos;
     private long spacingNanos = MIN_SPACING.toNanos();
@@ -78,6 +79,14 @@ public final class HealthAggregator extends VerticleBase {
         overlay = next;
     }
 
+    /**
+     * Also answers requests to {@link Addresses#HEALTH} and accepts verdicts that others publish. Both need interceptors, which see every
+     * message on the bus. Call before deployment.
+     */
+    public void interceptBus() {
+        intercepting = true;
+    }
+
     @Override
     public Future<?> start() {
         EventBus bus = vertx.eventBus();
@@ -87,8 +96,13 @@ public final class HealthAggregator extends VerticleBase {
         soon = alarm;
         PollLoop refresh = new PollLoop(Timers.of(vertx), clock, REFRESH, this::show);
         refresh.start(REFRESH);
-        VerdictAddresses addresses = new VerdictAddresses(bus);
-        bus.addInboundInterceptor(requests).addOutboundInterceptor(addresses);
+        VerdictAddresses addresses = new VerdictAddresses(bus, intercepting);
+        Future<Void> answering = Future.succeededFuture();
+        if (intercepting) {
+            bus.addInboundInterceptor(requests).addOutboundInterceptor(addresses);
+            answering = bus.localConsumer(Addresses.HEALTH, answeredByInterceptor -> {})
+                    .completion();
+        }
         teardown = () -> {
             bus.removeInboundInterceptor(requests).removeOutboundInterceptor(addresses);
             refresh.stop();
@@ -100,7 +114,7 @@ public final class HealthAggregator extends VerticleBase {
                 LocalChannel.UPDATES
                         .subscribe(bus, update -> change(() -> accept(update, subscribers)))
                         .completion(),
-                bus.localConsumer(Addresses.HEALTH, answeredByInterceptor -> {}).completion(),
+                answering,
                 bus.<AgentDoubt>localConsumer(Addresses.DOUBT, doubt -> change(() -> health.accept(doubt.body())))
                         .completion(),
                 bus.<Incident>localConsumer(

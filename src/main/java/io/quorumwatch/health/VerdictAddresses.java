@@ -25,9 +25,11 @@ final class VerdictAddresses implements Handler<DeliveryContext<Object>> {
     private static final String FROM_TABLE = "quorumwatch-from-table";
 
     private final EventBus bus;
+    private final boolean intercepting;
     private final Consumer<VerdictUpdate> updates;
 
-    VerdictAddresses(EventBus bus) {
+    VerdictAddresses(EventBus bus, boolean intercepting) {
+        this.intercepting = intercepting;
         this.bus = bus;
         updates = LocalChannel.UPDATES.publisher(bus);
     }
@@ -38,7 +40,8 @@ final class VerdictAddresses implements Handler<DeliveryContext<Object>> {
         }
         String address = Addresses.verdict(change.update().watched());
         for (Iterator<Verdict> verdicts = change.published(); verdicts.hasNext(); ) {
-            Future<Void> sent = bus.publisher(address, new DeliveryOptions().addHeader(FROM_TABLE, "true"))
+            DeliveryOptions options = new DeliveryOptions();
+            Future<Void> sent = bus.publisher(address, intercepting ? options.addHeader(FROM_TABLE, "true") : options)
                     .write(verdicts.next());
             if (sent.cause() instanceof ReplyException failure && failure.failureType() == ReplyFailure.NO_HANDLERS) {
                 return;

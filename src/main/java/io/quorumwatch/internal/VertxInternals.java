@@ -4,6 +4,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
 import io.netty.util.concurrent.EventExecutor;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -12,6 +13,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.impl.HttpClientConnection;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.http.HttpServerRequestInternal;
 import io.vertx.core.internal.http.HttpServerRequestWrapper;
@@ -26,6 +28,15 @@ import org.jspecify.annotations.Nullable;
 public final class VertxInternals {
 
     private VertxInternals() {}
+
+    /** Keeps a child deployment running while its parent is undeployed or Vert.x closes. The parent's stop must undeploy it. */
+    public static void detachChild(Context parent, String deploymentId) {
+        ContextInternal context = (ContextInternal) parent;
+        var child = context.owner().deploymentManager().deployment(deploymentId);
+        if (child != null) {
+            context.deployment().removeChild(child);
+        }
+    }
 
     /** Returns the number of event loop threads. */
     public static int eventLoopCount(Vertx vertx) {

@@ -168,7 +168,7 @@ public final class WebFace extends VerticleBase {
             Vertx vertx,
             HealthRoutes health,
             ProbeRoutes probes,
-            EventBridge bridge,
+            RouteSet bridge,
             WebSources sources,
             AgentClock clock) {
         return List.of(

@@ -76,7 +76,10 @@ class EmbeddingExampleVertxTest {
 
     @Test
     void everyJavaBlockOfThePageIsCompiled() throws IOException {
-        String source = sourceOf(getClass()) + sourceOf(FleetSubscriber.class);
+        String source = sourceOf(getClass())
+                + sourceOf(FleetSubscriber.class)
+                + Files.readString(Path.of("src/test/java/io/quorumwatch/AgentOptionsVertxTest.java"))
+                + Files.readString(Path.of("src/it/host/src/main/java/example/EmbeddedAgent.java"));
         Matcher blocks =
                 Pattern.compile("(?s)```java\\R(.*?)```").matcher(Files.readString(Path.of("src/docs/embedding.md")));
 

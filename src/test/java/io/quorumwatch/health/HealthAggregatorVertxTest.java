@@ -53,6 +53,7 @@ class HealthAggregatorVertxTest {
         await(vertx.eventBus()
                 .<HealthReport>localConsumer(Addresses.HEALTH, report -> published.add(report.body()))
                 .completion());
+        aggregator.interceptBus();
         await(vertx.deployVerticle(aggregator));
         await(aggregator.watch(List.of(ACME)));
     }

@@ -25,6 +25,7 @@ public final class Aggregators {
             throws TimeoutException {
         HealthAggregator aggregator = new HealthAggregator(
                 new AgentIdentity("test", "", clock.wall()), new HealthSnapshot(clock.wall()), clusters, clock);
+        aggregator.interceptBus();
         Waiting.await(vertx.deployVerticle(aggregator).compose(deployed -> aggregator.watch(plans)));
     }
 

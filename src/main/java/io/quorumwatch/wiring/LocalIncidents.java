@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Verdict;
@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the incident desk's output when it goes to the fleet instead of the bus and the journal. Thread-safe. */
+/** Collects the incident tracker's output when it goes to the fleet instead of the bus and the journal. Thread-safe. */
 final class LocalIncidents {
 
     private final Map<String, Incident> incidents = new ConcurrentHashMap<>();

@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -21,22 +21,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The configuration that is in force: what was asked for, and the same with the members that were found. Changes are applied one after
- * the other. Used on the agent's context only.
- */
-final class ConfigInForce {
+/** The requested configuration, and the same with its discovered members. Applies changes one at a time, on the agent's context. */
+final class ActiveConfig {
 
-    private static final Logger logger = LoggerFactory.getLogger(ConfigInForce.class);
+    private static final Logger logger = LoggerFactory.getLogger(ActiveConfig.class);
+
+    private static final int MAX_MEMBERS_WITH_SMALL_OPTIONS = 300;
 
     private final WatchPlans plans;
-    private final Subscribers subscribers;
+    private final Outputs outputs;
     private final Watchers watchers;
     private final Sources sources;
-    private final AgentPulse pulse;
-    private AgentConfig asked;
+    private final SelfMonitor selfMonitor;
+    private AgentConfig requested;
     private AgentConfig found;
     private boolean heapSmall;
+    private boolean optionsSmall;
     private Map<String, ClusterConfig> monitored = Map.of();
     private @Nullable String limitProblem;
 
@@ -49,45 +49,45 @@ final class ConfigInForce {
     /** The changes that are under way; each waits for the one before. */
     private Future<Void> applied = Future.succeededFuture();
 
-    public ConfigInForce(
-            AgentConfig asked,
+    ActiveConfig(
+            AgentConfig requested,
             WatchPlans plans,
-            Subscribers subscribers,
+            Outputs outputs,
             Watchers watchers,
             Sources sources,
-            AgentPulse pulse) {
-        this.asked = asked;
-        this.found = asked;
+            SelfMonitor selfMonitor) {
+        this.requested = requested;
+        this.found = requested;
         this.plans = plans;
-        this.subscribers = subscribers;
+        this.outputs = outputs;
         this.watchers = watchers;
         this.sources = sources;
-        this.pulse = pulse;
+        this.selfMonitor = selfMonitor;
     }
 
-    /** What was asked for last. */
-    public AgentConfig asked() {
-        return asked;
+    AgentConfig requested() {
+        return requested;
     }
 
-    /** This is asked for from now on; what is found for something else has no effect any more. */
-    public void ask(AgentConfig next) {
-        asked = next;
+    /** Discovery results for earlier configurations have no effect after this. */
+    void request(AgentConfig next) {
+        requested = next;
     }
 
-    /** Whether this is what was asked for last: the very same object, since the same text may be asked for twice. */
-    public boolean isAsked(AgentConfig config) {
-        return asked == config;
+    /** Compares by identity, because an equal configuration may be requested twice. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isRequested(AgentConfig config) {
+        return requested == config;
     }
 
-    /** Lets the subscribers expect what was found, before anybody judges or looks. */
-    public Future<Void> expect(AgentConfig first) {
+    /** Announces the first clusters to the outputs, before any is scraped or evaluated. */
+    Future<Void> expect(AgentConfig first) {
         found = first;
-        return subscribers.watch(MemberLimit.admit(first, monitored).config());
+        return outputs.watch(MemberLimit.admit(first, monitored).config());
     }
 
-    /** Says once that the heap is too small for that many, whether they were configured or found. */
-    private void warnOfHeap(int members) {
+    /** Warns once each time the members outgrow the heap, or the JVM options that the launcher chose. */
+    private void checkCapacity(int members) {
         long room = HeapRoom.members(Runtime.getRuntime().maxMemory());
         if (members > room && !heapSmall) {
             logger.atWarn()
@@ -97,21 +97,29 @@ final class ConfigInForce {
                     .log("heap_small");
         }
         heapSmall = members > room;
+        boolean outgrown =
+                members > MAX_MEMBERS_WITH_SMALL_OPTIONS && "small".equals(System.getProperty("quorumwatch.size"));
+        if (outgrown && !optionsSmall) {
+            logger.atWarn()
+                    .addKeyValue("members", members)
+                    .addKeyValue("remedy", "restart with QUORUMWATCH_SIZE=large")
+                    .log("jvm_options_small");
+        }
+        optionsSmall = outgrown;
     }
 
-    /** How many clusters are watched. */
-    public int clusters() {
+    int clusters() {
         return found.clusters().size();
     }
 
-    /** Applies what {@link #expect} was told of, and goes on where an agent before this one stopped. */
-    public Future<Void> begin(Remembered left) {
-        applied = watch(admit(found), left);
+    /** Starts monitoring the {@linkplain #expect expected} clusters from the restored state. */
+    Future<Void> begin(Remembered restored) {
+        applied = watch(admit(found), restored);
         return applied;
     }
 
-    /** Applies this configuration when the changes before it are done. Not before the first one has begun. */
-    public Future<Void> apply(AgentConfig next) {
+    /** Queues a configuration behind the changes in progress. Call it only after {@link #begin}. */
+    Future<Void> apply(AgentConfig next) {
         boolean scheduled = queued != null;
         queued = next;
         if (!scheduled) {
@@ -138,17 +146,17 @@ final class ConfigInForce {
         next.clusters().forEach(cluster -> removed.remove(cluster.name()));
         changed.addAll(removed);
         if (queuedSeeds.isEmpty()) {
-            return subscribers.present(changed).compose(left -> watch(next, left));
+            return outputs.present(changed).compose(restored -> watch(next, restored));
         }
         Map<String, ClusterMemory> seeds = Map.copyOf(queuedSeeds);
         queuedSeeds.clear();
         AgentConfig others = next.withClusters(next.clusters().stream()
                 .filter(cluster -> !seeds.containsKey(cluster.name()))
                 .toList());
-        return subscribers.present(changed).compose(left -> {
-            Remembered seeded = new Remembered(left.until(), seeds.values(), List.of(), Untold.NOTHING);
-            return watch(others, left)
-                    .transform(stopped -> subscribers.seed(seeded))
+        return outputs.present(changed).compose(restored -> {
+            Remembered seeded = new Remembered(restored.until(), seeds.values(), List.of(), Untold.NOTHING);
+            return watch(others, restored)
+                    .transform(stopped -> outputs.seed(seeded))
                     .compose(done -> watch(next, seeded));
         });
     }
@@ -157,36 +165,34 @@ final class ConfigInForce {
         MemberLimit.Admission admission = MemberLimit.admit(wanted, monitored);
         String problem = admission.problem();
         if (problem == null) {
-            subscribers.memberLimit().works();
+            outputs.selfReport().memberLimit().works();
         } else if (!problem.equals(limitProblem)) {
             logger.atWarn().addKeyValue("error", problem).log("member_limit_exceeded");
-            subscribers.memberLimit().fails(problem);
+            outputs.selfReport().memberLimit().fails(problem);
         }
         limitProblem = problem;
         return admission.config();
     }
 
-    /** Done when all changes so far are. */
-    public Future<Void> applied() {
+    /** Completes when all changes so far are applied. */
+    Future<Void> applied() {
         return applied;
     }
 
-    /**
-     * @param left what is known of clusters that will be judged anew
-     */
-    private Future<Void> watch(AgentConfig next, Remembered left) {
+    /** The new and changed clusters continue from the {@code restored} state. */
+    private Future<Void> watch(AgentConfig next, Remembered restored) {
         found = next;
         Map<String, ClusterConfig> before = monitored;
         monitored = next.clusters().stream().collect(Collectors.toMap(ClusterConfig::name, cluster -> cluster));
-        warnOfHeap(next.memberCount());
+        checkCapacity(next.memberCount());
         List<WatchPlan> present = plans.of(next.clusters());
-        Map<String, List<Verdict>> standing = left.standing(present.stream()
+        Map<String, List<Verdict>> standing = restored.standing(present.stream()
                 .filter(plan -> !plan.cluster().equals(before.get(plan.watched())))
                 .toList());
-        return watchers.resume(standing, left.until())
-                .compose(resumed -> subscribers.watch(next))
+        return watchers.resume(standing, restored.until())
+                .compose(resumed -> outputs.watch(next))
                 .compose(tracked -> watchers.watch(present))
-                .compose(judged -> sources.apply(next.clusters(), standing, left.until()))
-                .andThen(read -> pulse.keepOnly(next.clusters()));
+                .compose(evaluating -> sources.apply(next.clusters(), standing, restored.until()))
+                .andThen(read -> selfMonitor.keepOnly(next.clusters()));
     }
 }

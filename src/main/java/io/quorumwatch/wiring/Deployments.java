@@ -1,5 +1,7 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
+import io.quorumwatch.internal.VertxInternals;
+import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -10,20 +12,19 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What has been started, to be stopped in reverse. Used on one context only. */
+/** Deploys verticles and undeploys them in reverse order. Used on one context only. */
 final class Deployments {
 
     private final Supplier<Vertx> vertx;
     private final Deque<String> started = new ArrayDeque<>();
     private @Nullable Future<Void> stopped;
 
-    /** To be started with this Vert.x, which need not be there yet. */
-    public Deployments(Supplier<Vertx> vertx) {
+    Deployments(Supplier<Vertx> vertx) {
         this.vertx = vertx;
     }
 
     /** Fails after {@link #stop}, so that a start that is under way deploys nothing more. */
-    public Future<Void> start(Deployable verticle) {
+    Future<Void> start(Deployable verticle) {
         if (stopped != null) {
             return Future.failedFuture("stopped");
         }
@@ -33,8 +34,7 @@ final class Deployments {
         });
     }
 
-    /** One after the other. */
-    public Future<Void> startInOrder(List<? extends Deployable> verticles) {
+    Future<Void> startInOrder(List<? extends Deployable> verticles) {
         Future<Void> all = Future.succeededFuture();
         for (Deployable verticle : verticles) {
             all = all.compose(before -> start(verticle));
@@ -42,15 +42,20 @@ final class Deployments {
         return all;
     }
 
-    /** All at once: none of them needs another. */
-    public Future<Void> startTogether(List<? extends Deployable> verticles) {
+    /** For verticles that do not depend on each other. */
+    Future<Void> startTogether(List<? extends Deployable> verticles) {
         List<Future<Void>> all = new ArrayList<>();
         verticles.forEach(verticle -> all.add(start(verticle)));
         return Future.all(all).mapEmpty();
     }
 
-    /** Stops everything, the last first; what cannot be stopped keeps nothing else from it. Asked again, it is the same stop. */
-    public Future<Void> stop() {
+    /** Leaves it to {@link #stop} to undeploy these verticles. Vert.x would undeploy them all at once, before it stops their parent. */
+    void detachFrom(Context parent) {
+        started.forEach(id -> VertxInternals.detachChild(parent, id));
+    }
+
+    /** Stops the verticles, the last first, and continues after a failure. Idempotent. */
+    Future<Void> stop() {
         if (stopped != null) {
             return stopped;
         }
@@ -63,8 +68,8 @@ final class Deployments {
         return stopping;
     }
 
-    /** Done at once, or with the stop that has begun. */
-    public Future<Void> stopped() {
+    /** Completes at once, or with the stop that is in progress. */
+    Future<Void> stopped() {
         return stopped == null ? Future.succeededFuture() : stopped.otherwiseEmpty();
     }
 }

@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

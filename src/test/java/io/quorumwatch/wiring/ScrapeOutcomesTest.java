@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class LastLooksTest {
+class ScrapeOutcomesTest {
 
-    private final LastLooks looks = new LastLooks();
+    private final ScrapeOutcomes scrapes = new ScrapeOutcomes();
 
     private void look(String member, boolean failed) {
-        looks.note("acme", member, failed);
+        scrapes.note("acme", member, failed);
     }
 
     @Test
@@ -23,8 +23,8 @@ class LastLooksTest {
         for (int time = 0; time < 5; time++) {
             look("m0", true);
             look("m0", true);
-            assertThat(looks.sum()).isEqualTo(new LastLooks.Sum(3, 1));
-            assertThat(looks.sum().mostFail()).isFalse();
+            assertThat(scrapes.sum()).isEqualTo(new ScrapeOutcomes.Sum(3, 1));
+            assertThat(scrapes.sum().mostFail()).isFalse();
             look("m1", false);
             look("m2", false);
         }
@@ -34,31 +34,31 @@ class LastLooksTest {
     void saysSoWhenMostFail() {
         look("m0", true);
         look("m1", false);
-        assertThat(looks.sum().mostFail()).isFalse();
+        assertThat(scrapes.sum().mostFail()).isFalse();
         look("m2", true);
-        assertThat(looks.sum().mostFail()).isTrue();
+        assertThat(scrapes.sum().mostFail()).isTrue();
         look("m0", false);
-        assertThat(looks.sum().mostFail()).isFalse();
+        assertThat(scrapes.sum().mostFail()).isFalse();
     }
 
     @Test
     void membersOfOtherClustersAreOthers() {
         look("m0", true);
-        looks.note("other", "m0", false);
-        assertThat(looks.sum()).isEqualTo(new LastLooks.Sum(2, 1));
+        scrapes.note("other", "m0", false);
+        assertThat(scrapes.sum()).isEqualTo(new ScrapeOutcomes.Sum(2, 1));
     }
 
     @Test
     void remembersHoweverSeldomTheyAreLookedAtAllButThoseWhoLeft() {
         look("m0", true);
         look("m1", true);
-        looks.note("other", "m0", true);
-        looks.keepOnly(List.of(TestClusters.of("acme", "etcd", Map.of(), "m0", "m2")));
-        assertThat(looks.sum()).isEqualTo(new LastLooks.Sum(1, 1));
+        scrapes.note("other", "m0", true);
+        scrapes.keepOnly(List.of(TestClusters.of("acme", "etcd", Map.of(), "m0", "m2")));
+        assertThat(scrapes.sum()).isEqualTo(new ScrapeOutcomes.Sum(1, 1));
     }
 
     @Test
     void nothingSeenYetIsNoFailure() {
-        assertThat(looks.sum().mostFail()).isFalse();
+        assertThat(scrapes.sum().mostFail()).isFalse();
     }
 }

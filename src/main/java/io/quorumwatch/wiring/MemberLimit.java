@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;

@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
@@ -16,11 +16,11 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the local state of a cluster for the fleet. */
-record ClusterObserver(Subscribers subscribers, HealthSnapshot localHealth, CheckpointExchange checkpoints) {
+record ClusterObserver(Outputs outputs, HealthSnapshot localHealth, CheckpointExchange checkpoints) {
 
     @Nullable
     Observation observe(String name) {
-        ClusterSnapshot cluster = subscribers.clusterSnapshots().cluster(name);
+        ClusterSnapshot cluster = outputs.clusterSnapshots().cluster(name);
         HealthReport report = localHealth.report();
         SortedMap<String, ComponentHealth> components = Aggregate.partOf(report, name);
         if (cluster == null || components.isEmpty()) {
@@ -45,9 +45,9 @@ record ClusterObserver(Subscribers subscribers, HealthSnapshot localHealth, Chec
                 failed,
                 cluster.freshFor(),
                 Aggregate.of(components, report.generatedAt(), Map.of()),
-                ClusterSummary.of(cluster, subscribers.board().blindSpots(name)),
-                subscribers.localIncidents().incident(name),
-                subscribers.localIncidents().verdicts(name),
+                ClusterSummary.of(cluster, outputs.board().blindSpots(name)),
+                outputs.localIncidents().incident(name),
+                outputs.localIncidents().verdicts(name),
                 checkpoints.canExport(name),
                 cluster.state().plan().catalogue());
     }

@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows the notifier the state of the rest of the agent. */
 record LocalHealth(
-        HealthSnapshot health, ClusterSnapshots clusters, IncidentTracker incidents, OwnPart journal, AgentClock clock)
+        HealthSnapshot health,
+        ClusterSnapshots clusters,
+        IncidentTracker incidents,
+        AgentComponent journal,
+        AgentClock clock)
         implements AgentHealth {
 
     @Override

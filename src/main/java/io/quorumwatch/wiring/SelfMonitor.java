@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.config.ClusterConfig;
@@ -27,15 +27,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes the agent's own pulse once a second: the lag of its event loops, at how many members looks fail, and what has come of logs, for
- * health and metrics; and of discovery whenever that has news. Looks are noted from any thread.
- */
-final class AgentPulse extends VerticleBase implements ScrapeObserver {
+/** Reports the agent's event loop lag, failing scrapes and log statistics once a second, and discovery problems as they change. */
+final class SelfMonitor extends VerticleBase implements ScrapeObserver {
 
     private static final Duration EVERY = Duration.ofSeconds(1);
 
-    /** Beyond this the agent's own loops are too busy for its promises (facts/vertx-and-style.md 3.1). */
+    /** With more lag than this, conditions are detected late. */
     private static final Duration LAGGING = Duration.ofMillis(200);
 
     private final AgentClock clock;
@@ -44,12 +41,12 @@ final class AgentPulse extends VerticleBase implements ScrapeObserver {
     private final MetricsBinder metrics;
     private final Map<String, LongAdder> bytes = new ConcurrentHashMap<>();
     private final EventLoopBacklog backlog;
-    private final LastLooks looks = new LastLooks();
+    private final ScrapeOutcomes scrapes = new ScrapeOutcomes();
     private @Nullable PollLoop loop;
-    private volatile boolean toldOfDiscovery;
-    private boolean toldOfLogs;
+    private volatile boolean reportsDiscovery;
+    private boolean reportsLogs;
 
-    public AgentPulse(AgentClock clock, Supplier<LogTally.Sum> logs, HealthAggregator health, MetricsBinder metrics) {
+    SelfMonitor(AgentClock clock, Supplier<LogTally.Sum> logs, HealthAggregator health, MetricsBinder metrics) {
         this.clock = clock;
         this.logs = logs;
         this.health = health;
@@ -64,13 +61,13 @@ final class AgentPulse extends VerticleBase implements ScrapeObserver {
 
     @Override
     public void looked(Look look, long read, Duration took) {
-        looks.note(look.watched(), look.member().name(), look.failure() != null);
+        scrapes.note(look.watched(), look.member().name(), look.failure() != null);
         bytes.computeIfAbsent(look.watched(), name -> new LongAdder()).add(read);
     }
 
-    /** Forgets how it went with whoever is not watched any more. May be called from any thread. */
+    /** Forgets the members that are no longer monitored. Thread-safe. */
     void keepOnly(List<ClusterConfig> clusters) {
-        looks.keepOnly(clusters);
+        scrapes.keepOnly(clusters);
         bytes.keySet().retainAll(clusters.stream().map(ClusterConfig::name).collect(Collectors.toSet()));
     }
 
@@ -111,22 +108,22 @@ final class AgentPulse extends VerticleBase implements ScrapeObserver {
     }
 
     private void noteScrapes() {
-        LastLooks.Sum sum = looks.sum();
+        ScrapeOutcomes.Sum sum = scrapes.sum();
         health.note(
                 "scrape",
                 sum.mostFail() ? HealthStatus.AFFECTED : HealthStatus.READY,
-                sum.mostFail() ? "most-looks-fail" : null,
+                sum.mostFail() ? "most-scrapes-fail" : null,
                 Map.of("members", sum.members(), "failing", sum.failing()));
     }
 
-    /** Whether anything was ever said of discovery, so that its end has to be said, too. */
-    public boolean toldOfDiscovery() {
-        return toldOfDiscovery;
+    /** Whether health has a discovery component, which must then be kept current. */
+    boolean reportsDiscovery() {
+        return reportsDiscovery;
     }
 
-    /** What stands between discovery and the members, and how often anything did. Called on any context. */
-    public void noteDiscovery(int standing, Map<DiscoveryFailure, Long> counted) {
-        toldOfDiscovery = true;
+    /** Reports the number of current problems and the totals by reason. Thread-safe. */
+    void noteDiscovery(int standing, Map<DiscoveryFailure, Long> counted) {
+        reportsDiscovery = true;
         Map<String, Object> details = new TreeMap<>();
         details.put("problems", standing);
         counted.forEach((reason, count) -> details.put(reason.word(), count));
@@ -137,12 +134,12 @@ final class AgentPulse extends VerticleBase implements ScrapeObserver {
                 details);
     }
 
-    /** Said only of an agent that was told of logs. A log that cannot be read leaves judges without a witness. */
+    /** Only an agent that has logs gets this component. */
     private void noteLogs() {
         LogTally.Sum sum = logs.get();
         boolean lost = !sum.lost().isEmpty();
-        if (toldOfLogs || sum.followed() > 0 || sum.lines() > 0 || lost) {
-            toldOfLogs = true;
+        if (reportsLogs || sum.followed() > 0 || sum.lines() > 0 || lost) {
+            reportsLogs = true;
             health.note(
                     "logs",
                     lost ? HealthStatus.AFFECTED : HealthStatus.READY,

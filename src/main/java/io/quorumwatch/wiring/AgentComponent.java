@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.catalogue.Condition;
@@ -9,24 +9,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A part of the agent that may fail while all others go on: health shows it, and the agent's own judge judges it. */
-final class OwnPart {
+/** A part of the agent that can fail alone. Its failure shows in health and fires a condition. */
+final class AgentComponent {
 
     private final String name;
     private final Condition condition;
     private final HealthAggregator health;
-    private final SelfWatcher judge;
+    private final SelfWatcher watcher;
     private final SortedMap<String, String> errors = new TreeMap<>();
 
-    /**
-     * @param name as in the component {@code agent/<name>}, which is shown from its first failure on
-     * @param condition that it fails
-     */
-    OwnPart(String name, Condition condition, HealthAggregator health, SelfWatcher judge) {
+    /** Health has the component {@code agent/<name>} from its first failure on. */
+    AgentComponent(String name, Condition condition, HealthAggregator health, SelfWatcher watcher) {
         this.name = name;
         this.condition = condition;
         this.health = health;
-        this.judge = judge;
+        this.watcher = watcher;
     }
 
     void works() {
@@ -43,10 +40,10 @@ final class OwnPart {
         errors.compute(source, (same, before) -> error);
         String why = error();
         if (why != null) {
-            judge.failed(condition, why);
+            watcher.failed(condition, why);
             health.note(name, HealthStatus.AFFECTED, condition.key(), Map.of("error", why));
         } else {
-            judge.worked(condition);
+            watcher.worked(condition);
             if (failed) {
                 health.note(name, HealthStatus.READY, null, Map.of());
             }

@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -8,37 +8,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * How the last look at each member went, over all clusters. Each member counts once, however often it is looked at and whenever its
- * answer comes: a count of the looks of a second would cut through a round of them, and one dead member of three would now and then be
- * most of what is left. Safe for several threads.
- */
-final class LastLooks {
+/** The outcome of each member's last scrape. Each member counts once, because counting scrapes per second would overweight a dead member. Thread-safe. */
+final class ScrapeOutcomes {
 
     private final Map<Member, Boolean> failed = new ConcurrentHashMap<>();
 
     private record Member(String watched, String name) {}
 
-    /**
-     * How things stand.
-     *
-     * @param members how many members have been looked at
-     * @param failing at how many of them the last look failed
-     */
     record Sum(int members, int failing) {
 
-        /** Most of what it looks at failing at once says more about the watcher than about the watched. */
+        /** When most scrapes fail at once, the fault is probably on the side of the agent. */
         boolean mostFail() {
             return 2 * failing > members;
         }
     }
 
-    /** A look at a member has ended. */
     void note(String watched, String member, boolean hasFailed) {
         failed.put(new Member(watched, member), hasFailed);
     }
 
-    /** Forgets whoever is not among the members of these clusters. */
     void keepOnly(Collection<ClusterConfig> clusters) {
         Set<Member> present = new HashSet<>();
         for (ClusterConfig cluster : clusters) {

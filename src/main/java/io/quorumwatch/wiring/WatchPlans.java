@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.JudgedConditions;
@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The plans of all clusters; a cluster whose configuration has not changed keeps its plan, and so its judges their memory. */
+/** The plans of all clusters. An unchanged cluster keeps its plan, so that its rules keep their state. */
 final class WatchPlans {
 
     private final Profiles profiles;
     private final Map<String, Planned> known = new HashMap<>();
 
-    public WatchPlans(Profiles profiles) {
+    WatchPlans(Profiles profiles) {
         this.profiles = profiles;
     }
 
@@ -43,10 +43,7 @@ final class WatchPlans {
                 : new Planned(cluster, plan(cluster));
     }
 
-    /**
-     * Found by the cluster's name, and compared by identity first: how a record is hashed and compared is made when that is first asked
-     * for, which takes a twentieth of a second for a whole configuration, in the middle of the start.
-     */
+    /** Looked up by name, because the first hash code of a configuration record would delay the start by 50 ms. */
     private record Planned(ClusterConfig cluster, WatchPlan plan) {}
 
     private WatchPlan plan(ClusterConfig cluster) {
@@ -56,12 +53,12 @@ final class WatchPlans {
 
     /** What the metrics must know of each cluster, and of the agent itself. */
     List<MeteredCluster> forMetrics(List<WatchPlan> plans) {
-        Map<String, Set<ConditionSpec>> judged = JudgedConditions.enabled(plans);
+        Map<String, Set<ConditionSpec>> enabled = JudgedConditions.enabled(plans);
         List<MeteredCluster> watched = new ArrayList<>();
         for (WatchPlan plan : plans) {
             ClusterConfig cluster = plan.cluster();
             Set<String> electoralRoles = profiles.profile(cluster).electoralRoles();
-            Set<String> keys = keys(judged.getOrDefault(cluster.name(), Set.of()));
+            Set<String> keys = keys(enabled.getOrDefault(cluster.name(), Set.of()));
             watched.add(MeteredCluster.of(cluster, electoralRoles, keys));
         }
         WatchPlan agent = WatchPlan.ofAgent();

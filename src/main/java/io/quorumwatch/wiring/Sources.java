@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.DetailBoard;
@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where readings and events come from: the members' pages and their logs. */
+/** The verticles that scrape the members and follow their logs. */
 final class Sources {
 
     private final Profiles profiles;
@@ -39,71 +39,65 @@ final class Sources {
 
     private volatile List<ClusterConfig> present = List.of();
 
-    /** What is known of those that are read of anew by the present change. */
-    private volatile @Nullable Left left;
+    /** The state from which new readers continue, while a change is being applied. */
+    private volatile @Nullable Restored restored;
 
-    private record Left(Instant until, Map<String, List<Verdict>> standing) {}
+    private record Restored(Instant until, Map<String, List<Verdict>> standing) {}
 
-    /**
-     * @param journal where it is kept how far logs have been read; null for nowhere
-     * @param bus where readings and events are published; asked for only while they are
-     * @param looks told of every look
-     */
-    public Sources(
-            Profiles profiles, @Nullable Path journal, Supplier<EventBus> bus, ScrapeObserver looks, AgentClock clock) {
+    /** Log positions and checkpoints are kept in {@code journal}, unless it is null. {@code bus} is called only after the start. */
+    Sources(
+            Profiles profiles,
+            @Nullable Path journal,
+            Supplier<EventBus> bus,
+            ScrapeObserver scrapes,
+            AgentClock clock) {
         this.profiles = profiles;
         readerContext = new ReaderContext(journal, new DetailBoard());
         followers = new LogFollowers(
-                cluster -> profiles.logReaderFor(cluster, anothersInstance(cluster)),
+                cluster -> profiles.logReaderFor(cluster, isOtherClustersInstance(cluster)),
                 event -> bus.get().publish(Addresses.event(event.watched()), event),
                 LogSettings.in(journal),
                 clock);
         scraper = new MemberScraper(
                 this::readerFor,
                 reading -> bus.get().publish(Addresses.reading(reading.watched()), reading),
-                looks,
+                scrapes,
                 ScrapeSettings.forVersion(Version.TEXT),
                 clock);
     }
 
-    private Predicate<String> anothersInstance(ClusterConfig cluster) {
+    private Predicate<String> isOtherClustersInstance(ClusterConfig cluster) {
         return OwnInstance.ofOthers(cluster, () -> present);
     }
 
     /** In the order in which they start. */
-    public List<Deployable> verticles() {
+    List<Deployable> verticles() {
         return List.of(followers, scraper);
     }
 
     private LookReader readerFor(ClusterConfig cluster) {
         details().remove(cluster.name());
-        LookReader reader = profiles.readerFor(cluster, anothersInstance(cluster));
+        LookReader reader = profiles.readerFor(cluster, isOtherClustersInstance(cluster));
         reader.attach(readerContext);
-        Left before = left;
+        Restored before = restored;
         if (before != null) {
             reader.resume(before.until(), before.standing().getOrDefault(cluster.name(), List.of()));
         }
         return reader;
     }
 
-    /**
-     * Reads of these clusters from now on. Of those that are read of anew it goes on from here: after an agent that has stopped, or by
-     * other rules.
-     *
-     * @param standing what was true then, by cluster
-     * @param until when they were looked at last; {@link Instant#MIN} when they never were
-     */
+    /** Reads exactly these clusters. New readers continue from the verdicts that were active at {@code until}, unless that is {@link Instant#MIN}. */
     Future<Void> apply(List<ClusterConfig> clusters, Map<String, List<Verdict>> standing, Instant until) {
         present = clusters;
         details().retain(clusters.stream().map(ClusterConfig::name));
-        left = until.equals(Instant.MIN) ? null : new Left(until, standing);
+        restored = until.equals(Instant.MIN) ? null : new Restored(until, standing);
         return Future.join(followers.apply(clusters), scraper.apply(clusters))
                 .<Void>mapEmpty()
-                .andThen(applied -> left = null);
+                .andThen(applied -> restored = null);
     }
 
     /** The member details that profiles report beside their readings. */
-    public DetailBoard details() {
+    DetailBoard details() {
         return readerContext.details();
     }
 
@@ -111,13 +105,13 @@ final class Sources {
         return scraper.checkpoints();
     }
 
-    /** What has come of the logs. */
-    public LogTally.Sum logs() {
+    LogTally.Sum logs() {
         return followers.sum();
     }
 
-    /** Where lines of this member's log may be pushed; null when they may not. */
-    public @Nullable PushDoor door(String cluster, String member) {
+    /** Returns the endpoint for a member's pushed log, or null if it has none. */
+    @Nullable
+    PushDoor door(String cluster, String member) {
         return followers.door(cluster, member);
     }
 }

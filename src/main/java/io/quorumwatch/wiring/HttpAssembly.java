@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.WebConfig;
@@ -9,6 +9,7 @@ import io.quorumwatch.source.logs.PushDoor;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.web.AlertLinks;
 import io.quorumwatch.web.FleetSources;
+import io.quorumwatch.web.HostedApi;
 import io.quorumwatch.web.LogIntake;
 import io.quorumwatch.web.OwnerService;
 import io.quorumwatch.web.RouteSet;
@@ -28,15 +29,16 @@ import org.jspecify.annotations.Nullable;
 final class HttpAssembly {
 
     private final WebFace face;
+    private final HostedApi hosted;
     private final AlertLinks links;
     private final List<Deployable> services = new ArrayList<>();
 
     /** The fleet is null for a single agent. */
-    public HttpAssembly(
+    HttpAssembly(
             AgentConfig config,
             WebConfig web,
             List<RouteSet> routes,
-            Subscribers subscribers,
+            Outputs outputs,
             Sources sources,
             @Nullable FleetSources fleet,
             AgentClock clock) {
@@ -44,8 +46,8 @@ final class HttpAssembly {
         History history = new History();
         services.add(new HistoryRecorder(
                 history,
-                subscribers.snapshot(),
-                subscribers.clusterSnapshots(),
+                outputs.snapshot(),
+                outputs.clusterSnapshots(),
                 config.agent().journalDirectory(),
                 clock));
 
@@ -56,24 +58,25 @@ final class HttpAssembly {
             logs = forwarding;
         }
         WebSources served = new WebSources(
-                subscribers.snapshot(),
-                subscribers.clusterSnapshots(),
-                subscribers.board(),
-                new MetricsHandler(subscribers.metrics()),
+                outputs.snapshot(),
+                outputs.clusterSnapshots(),
+                outputs.board(),
+                new MetricsHandler(outputs.metrics()),
                 logs,
                 Stream.concat(routes.stream(), Stream.of(links)).toList(),
                 sources.details(),
                 history,
-                subscribers.maintenance(),
+                outputs.maintenance(),
                 fleet);
         if (fleet != null) {
             services.add(new OwnerService(served, fleet.transport(), clock));
         }
 
+        hosted = new HostedApi(served, clock);
         face = new WebFace(
                 new WebSettings(config.http().host(), config.http().port(), web, WebLimits.DEFAULT), served, clock);
 
-        subscribers.notifier().useBaseUrl(() -> links.baseUrl(face::actualPort));
+        outputs.notifier().useBaseUrl(() -> links.baseUrl(face::actualPort));
     }
 
     private static LogIntake localLogs(Sources sources) {
@@ -83,17 +86,21 @@ final class HttpAssembly {
         };
     }
 
-    public WebFace face() {
+    HostedApi hosted() {
+        return hosted;
+    }
+
+    WebFace face() {
         return face;
     }
 
     /** The verticles that also run without an HTTP server, because other agents may serve this one's clusters. */
-    public List<Deployable> services() {
+    List<Deployable> services() {
         return List.copyOf(services);
     }
 
     /** Applies a reloaded configuration to links and the runbook. */
-    public void reload(AgentConfig next) {
+    void reload(AgentConfig next) {
         links.reload(next);
     }
 }

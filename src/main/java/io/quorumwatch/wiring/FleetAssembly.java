@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.Incident;
@@ -40,8 +40,8 @@ final class FleetAssembly {
 
     private final FleetTransport transport;
     private final int replicas;
-    private final Subscribers subscribers;
-    private final ConfigInForce inForce;
+    private final Outputs outputs;
+    private final ActiveConfig active;
     private final MemberDiscovery discovery;
     private final ClusterObserver observer;
     private final FleetCoordinator coordinator;
@@ -56,35 +56,34 @@ final class FleetAssembly {
     private Future<Void> applied = Future.succeededFuture();
     private @Nullable Context context;
 
-    public FleetAssembly(
+    FleetAssembly(
             FleetTransport transport,
             Profiles profiles,
-            Subscribers subscribers,
+            Outputs outputs,
             Sources sources,
-            ConfigInForce inForce,
+            ActiveConfig active,
             MemberDiscovery discovery,
             AgentClock clock) {
         this.transport = transport;
-        this.subscribers = subscribers;
-        this.inForce = inForce;
+        this.outputs = outputs;
+        this.active = active;
         this.discovery = discovery;
-        config = inForce.asked();
+        config = active.requested();
         replicas = Objects.requireNonNull(config.fleet()).replicas();
         assigned = config.clusters().stream().map(ClusterConfig::name).collect(Collectors.toSet());
         plans = new WatchPlans(profiles);
-        observer = new ClusterObserver(subscribers, subscribers.localHealth(), sources.checkpoints());
+        observer = new ClusterObserver(outputs, outputs.localHealth(), sources.checkpoints());
         coordinator =
                 new FleetCoordinator(transport, replicas, Version.TEXT, new Monitor(), sources.checkpoints(), clock);
-        subscribers
-                .health()
+        outputs.health()
                 .useOverlay(new FleetHealth(
-                        coordinator, () -> subscribers.board().picture().open(), observer.localHealth(), clock));
-        subscribers.notifier().useGate(new FleetGate(coordinator));
-        subscribers.metrics().include(new FleetCollector(this::metrics));
+                        coordinator, () -> outputs.board().picture().open(), observer.localHealth(), clock));
+        outputs.notifier().useGate(new FleetGate(coordinator));
+        outputs.metrics().include(new FleetCollector(this::metrics));
     }
 
     /** Returns what the HTTP server needs to respond for the whole fleet. */
-    public FleetSources sources() {
+    FleetSources sources() {
         return new FleetSources(transport, this::view, () -> configuredPlans);
     }
 
@@ -93,7 +92,7 @@ final class FleetAssembly {
     }
 
     /** Starts joining in the background. The agent must already watch all clusters, which it does until it has joined. */
-    public Future<Void> start(Context agentContext, Deployments parts) {
+    Future<Void> start(Context agentContext, Deployments parts) {
         context = agentContext;
         SharedConfig shared = share(config);
         coordinator.resume(shared, restoredClusters());
@@ -102,14 +101,14 @@ final class FleetAssembly {
 
     /** Returns the journal's clusters under their present names. */
     private List<ClusterMemory> restoredClusters() {
-        Collection<ClusterMemory> journal = subscribers.remembered().clusters();
+        Collection<ClusterMemory> journal = outputs.remembered().clusters();
         Map<String, String> successors = Successors.of(journal, configuredPlans.values());
         List<ClusterMemory> restored = new ArrayList<>();
         for (ClusterMemory memory : journal) {
             ClusterMemory renamed = memory.renamed(successors.getOrDefault(memory.watched(), memory.watched()));
             if (!renamed.watched().equals(memory.watched())) {
-                subscribers.journal().keep(memory.emptied());
-                subscribers.journal().keep(renamed);
+                outputs.journal().keep(memory.emptied());
+                outputs.journal().keep(renamed);
             }
             restored.add(renamed);
         }
@@ -117,7 +116,7 @@ final class FleetAssembly {
     }
 
     /** Applies a configuration to the assigned clusters. New clusters start once they are assigned. */
-    public Future<Void> reload(AgentConfig next) {
+    Future<Void> reload(AgentConfig next) {
         List<ClusterMemory> before = configuredPlans.values().stream()
                 .map(plan -> ClusterMemory.of(plan, Instant.MIN, null, List.of()))
                 .toList();
@@ -131,7 +130,7 @@ final class FleetAssembly {
     }
 
     /** See {@link FleetCoordinator#handOver}. */
-    public Future<Void> handOver() {
+    Future<Void> handOver() {
         return coordinator.handOver();
     }
 
@@ -141,8 +140,8 @@ final class FleetAssembly {
         // While other agents still watch a removed cluster, its alerts must keep their labels.
         notifiedPlans.keySet().retainAll(view().clusters().keySet());
         notifiedPlans.putAll(configuredPlans);
-        subscribers.notifier().watch(notifiedPlans.values());
-        subscribers.maintenance().useFleetClusters(next.clusters());
+        outputs.notifier().watch(notifiedPlans.values());
+        outputs.maintenance().useFleetClusters(next.clusters());
         return SharedConfig.of(next, replicas, configured);
     }
 
@@ -151,8 +150,8 @@ final class FleetAssembly {
                 .filter(cluster -> assigned.contains(cluster.name()))
                 .toList());
         applied = applied.transform(previous -> {
-            inForce.ask(selected);
-            return discovery.watch(selected).compose(found -> inForce.apply(found, seeds));
+            active.request(selected);
+            return discovery.watch(selected).compose(found -> active.apply(found, seeds));
         });
         return applied;
     }
@@ -162,7 +161,7 @@ final class FleetAssembly {
         Map<String, Integer> watchers = new HashMap<>();
         Map<String, Boolean> ready = new HashMap<>();
         Set<String> cutOff = new HashSet<>();
-        subscribers.clusterSnapshots().all().keySet().forEach(name -> ready.put(name, false));
+        outputs.clusterSnapshots().all().keySet().forEach(name -> ready.put(name, false));
         view.clusters().forEach((name, cluster) -> {
             watchers.put(name, cluster.watchers().size());
             cluster.watchers().stream()
@@ -193,18 +192,17 @@ final class FleetAssembly {
             return OnContext.run(Objects.requireNonNull(context), () -> {
                 assigned = clusters;
                 return apply(seeds).andThen(done -> {
-                    subscribers.localIncidents().retain(clusters);
+                    outputs.localIncidents().retain(clusters);
                     // The meters of a cluster that has just arrived missed the opening of its incident.
-                    subscribers
-                            .metrics()
-                            .feed(ledger -> subscribers.board().picture().open().forEach(ledger::incident));
+                    outputs.metrics()
+                            .feed(ledger -> outputs.board().picture().open().forEach(ledger::incident));
                 });
             });
         }
 
         @Override
         public void publish(Incident incident) {
-            subscribers.board().show(incident);
+            outputs.board().show(incident);
             Objects.requireNonNull(context).owner().eventBus().publish(Addresses.INCIDENT, incident);
         }
 
@@ -212,8 +210,7 @@ final class FleetAssembly {
         public void persist(ClusterMemory memory) {
             // The addresses identify the cluster if it has another name after a restart.
             WatchPlan plan = configuredPlans.get(memory.watched());
-            subscribers
-                    .journal()
+            outputs.journal()
                     .keep(plan == null ? memory : ClusterMemory.of(plan, memory.at(), null, memory.standing()));
         }
     }

@@ -1,7 +1,6 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
@@ -20,6 +19,7 @@ import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.internal.Version;
 import io.quorumwatch.log.EventLog;
 import io.quorumwatch.maintenance.MaintenanceManager;
+import io.quorumwatch.maintenance.MaintenanceSchedule;
 import io.quorumwatch.metrics.MetricsBinder;
 import io.quorumwatch.metrics.MetricsLedger;
 import io.quorumwatch.notify.Notifier;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The verticles behind the watchers: the health aggregator, incidents, the journal, notifications, maintenance, metrics and the log. */
-final class Subscribers {
+final class Outputs {
 
     private final WatchPlans plans;
     private final AgentClock clock;
@@ -47,9 +47,7 @@ final class Subscribers {
     private final IncidentBoard board = new IncidentBoard();
     private final HealthAggregator health;
     private final IncidentTracker incidents;
-    private final JournalNews journalNews;
-    private final ReloadNews reloads;
-    private final OwnPart memberLimit;
+    private final SelfReport selfReport;
     private final Journal journal;
     private final MetricsBinder metrics;
     private final Notifier notifier;
@@ -58,8 +56,7 @@ final class Subscribers {
     private final boolean inFleet;
     private final LocalIncidents localIncidents = new LocalIncidents();
 
-    /** @param self the judge of the agent itself */
-    public Subscribers(
+    Outputs(
             AgentConfig config,
             WatchPlans plans,
             PrometheusMeterRegistry registry,
@@ -74,11 +71,8 @@ final class Subscribers {
                 new AgentIdentity(id, Version.TEXT, clock.wall()), snapshot, clusterSnapshots, clock);
         metrics = new MetricsBinder(
                 new MetricsLedger(Version.TEXT, id, clock.wall(), clusterSnapshots), List.of(), registry, clock);
-        OwnPart storage = new OwnPart("journal", Condition.JOURNAL_UNWRITABLE, health, self);
-        journalNews = new JournalNews(metrics, storage);
-        journal = new Journal(config.agent().journalDirectory(), id, journalNews, clock);
-        reloads = new ReloadNews(metrics, new OwnPart("config", Condition.CONFIG_RELOAD_FAILED, health, self));
-        memberLimit = new OwnPart("members", Condition.MEMBER_LIMIT_EXCEEDED, health, self);
+        selfReport = new SelfReport(health, self, metrics);
+        journal = new Journal(config.agent().journalDirectory(), id, selfReport, clock);
         inFleet = transport != null;
         localHealth = inFleet ? new HealthSnapshot(clock.wall()) : snapshot;
         incidents = new IncidentTracker(
@@ -88,16 +82,18 @@ final class Subscribers {
         }
         notifier = new Notifier(
                 config,
-                new LocalHealth(snapshot, clusterSnapshots, incidents, storage, clock),
-                new NotifierNews(metrics, new OwnPart("notify", Condition.NOTIFIER_FAILING, health, self), storage),
+                new LocalHealth(snapshot, clusterSnapshots, incidents, selfReport.journal(), clock),
+                selfReport,
                 clock);
         maintenance = new MaintenanceManager(
-                config.agent().journalDirectory(),
-                transport,
-                this::stateOf,
-                new MaintenanceListener(incidents, health),
-                clock);
+                config.agent().journalDirectory(), transport, this::stateOf, this::useSchedule, clock);
         log = new EventLog(names(config));
+    }
+
+    private Future<Void> useSchedule(MaintenanceSchedule schedule) {
+        selfReport.maintenanceProblems(schedule.problems());
+        return incidents.useWindows(
+                schedule.windows().stream().map(window -> window.scope()).toList());
     }
 
     private @Nullable ClusterState stateOf(String cluster) {
@@ -106,19 +102,18 @@ final class Subscribers {
     }
 
     /** In the order in which they start. */
-    public List<Deployable> verticles() {
+    List<Deployable> verticles() {
         return List.of(metrics, log, health, journal, notifier, incidents, maintenance);
     }
 
-    /** Tells these of incidents from now on. */
-    public Future<Void> tell(NotifySettings receivers) {
+    Future<Void> useReceivers(NotifySettings receivers) {
         return notifier.change(receivers);
     }
 
-    /** Goes on where an agent before this one stopped, when clusters are watched. */
-    public Future<Void> resume() {
+    /** Restores deliveries and incidents from the journal. */
+    Future<Void> resume() {
         if (journal.isKept()) {
-            journalNews.begin();
+            selfReport.journalOpened();
         }
         return notifier.resume(journal.remembered()).compose(resumed -> seed(journal.remembered()));
     }
@@ -131,19 +126,18 @@ final class Subscribers {
         return incidents.restore(state);
     }
 
-    /** What that agent has left. */
-    public Remembered remembered() {
+    /** The state that was read from the journal. */
+    Remembered remembered() {
         return journal.remembered();
     }
 
-    /** What is known of the present clusters, for those who judge them by other rules from now on. */
+    /** The current state of these clusters, from which they continue after a change of their rules. */
     Future<Remembered> present(Set<String> names) {
         return incidents
                 .snapshots(names)
                 .map(clusters -> new Remembered(clock.wall(), clusters, List.of(), Untold.NOTHING));
     }
 
-    /** Listens to these clusters from now on. */
     Future<Void> watch(AgentConfig config) {
         List<WatchPlan> watched = plans.of(config.clusters());
         if (!inFleet) {
@@ -183,32 +177,27 @@ final class Subscribers {
         return journal;
     }
 
-    OwnPart memberLimit() {
-        return memberLimit;
-    }
-
-    public HealthSnapshot snapshot() {
+    HealthSnapshot snapshot() {
         return snapshot;
     }
 
-    public ClusterSnapshots clusterSnapshots() {
+    ClusterSnapshots clusterSnapshots() {
         return clusterSnapshots;
     }
 
-    public IncidentBoard board() {
+    IncidentBoard board() {
         return board;
     }
 
-    public HealthAggregator health() {
+    HealthAggregator health() {
         return health;
     }
 
-    /** Whom to tell how a reload went, on the agent's context. */
-    public ReloadNews reloads() {
-        return reloads;
+    SelfReport selfReport() {
+        return selfReport;
     }
 
-    public MetricsBinder metrics() {
+    MetricsBinder metrics() {
         return metrics;
     }
 }

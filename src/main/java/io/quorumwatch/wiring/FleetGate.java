@@ -1,4 +1,4 @@
-package io.quorumwatch;
+package io.quorumwatch.wiring;
 
 import io.quorumwatch.fleet.Deliveries;
 import io.quorumwatch.fleet.FleetCoordinator;

@@ -1,0 +1,157 @@
+package io.quorumwatch;
+
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.face.web.Routes;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of an embedded {@link Agent}: either settings in code or a configuration file.
+ *
+ * <p>Their JSON form has the keys of the configuration file, or the single key {@code config-file}. Unlike a file, settings in code open no
+ * port and write no journal unless they ask for it. They are validated when the agent is deployed.
+ */
+public final class AgentOptions {
+
+    private static final String CONFIG_FILE = "config-file";
+
+    private final JsonObject json;
+    private final List<Routes> routes = new ArrayList<>();
+    private @Nullable PrometheusMeterRegistry registry;
+    private boolean interceptEventBus;
+
+    public AgentOptions() {
+        this(new JsonObject());
+    }
+
+    public AgentOptions(JsonObject json) {
+        this.json = json.copy();
+    }
+
+    public AgentOptions(AgentOptions other) {
+        this(other.json);
+        routes.addAll(other.routes);
+        registry = other.registry;
+        interceptEventBus = other.interceptEventBus;
+    }
+
+    /** Takes all settings from this file, with a file's defaults. It cannot be combined with settings in code. */
+    public AgentOptions setConfigFile(Path file) {
+        json.put(CONFIG_FILE, file.toString());
+        return this;
+    }
+
+    /** Sets the agent's name in health reports, logs and metrics. The default is the host name. */
+    public AgentOptions setId(String id) {
+        section(json, "agent").put("id", id);
+        return this;
+    }
+
+    /** Persists incidents and deliveries in this directory, so that they survive a restart. */
+    public AgentOptions setJournalDirectory(Path directory) {
+        section(json, "agent").put("journal-directory", directory.toString());
+        return this;
+    }
+
+    /** Starts the agent's own HTTP server on {@code HOST:PORT}. Port 0 picks a free port. */
+    public AgentOptions setListen(String address) {
+        section(json, "http").put("listen", address);
+        return this;
+    }
+
+    /** Sets the receivers, with the keys of the configuration file's {@code notify}. */
+    public AgentOptions setNotify(JsonObject notify) {
+        json.put("notify", notify.copy());
+        return this;
+    }
+
+    /** Adds a cluster by the URL or {@code HOST:PORT} of each member. The members are named {@code HOST:PORT}. */
+    public AgentOptions addCluster(String name, String profile, String... members) {
+        return addCluster(JsonObject.of("name", name, "profile", profile, "members", new JsonArray(List.of(members))));
+    }
+
+    /** Adds a cluster with any of the keys that it can have in the configuration file. */
+    public AgentOptions addCluster(JsonObject cluster) {
+        json.put("clusters", json.getJsonArray("clusters", new JsonArray()).add(cluster.copy()));
+        return this;
+    }
+
+    /** Exports the agent's metrics through this registry while it is deployed. By default it has its own. */
+    public AgentOptions setRegistry(PrometheusMeterRegistry meters) {
+        registry = meters;
+        return this;
+    }
+
+    /** Adds routes beside the agent's own. */
+    public AgentOptions addRoutes(Routes more) {
+        routes.add(more);
+        return this;
+    }
+
+    /**
+     * Lets the agent inspect every message on the event bus, as those from {@link Agents} do. It is off by default, and needed only to
+     * publish your own verdicts, for example from a {@link io.quorumwatch.judge.ConcernWatcher}, or to send requests to
+     * {@link Addresses#HEALTH} instead of {@link Addresses#HEALTH_REQUEST}.
+     */
+    public AgentOptions setInterceptEventBus(boolean intercept) {
+        interceptEventBus = intercept;
+        return this;
+    }
+
+    /** Returns the settings, including any secrets. The registry, the routes and the interception have no JSON form. */
+    public JsonObject toJson() {
+        return json.copy();
+    }
+
+    /** Validates the settings and returns them, for example for {@link Agent#reload(AgentConfig)}. Reads files, so it blocks. */
+    public AgentConfig load() throws InvalidConfigException {
+        if (json.getValue(CONFIG_FILE) instanceof String file) {
+            if (json.size() > 1) {
+                throw new IllegalArgumentException(
+                        "config-file cannot be combined with other keys: " + json.fieldNames());
+            }
+            return Agents.loadConfig(Path.of(file));
+        }
+        JsonObject settings = json.copy();
+        disableUnlessSet(settings, "agent", "journal-directory");
+        disableUnlessSet(settings, "http", "listen");
+        // JSON is YAML, so both get the same validation. Relative paths start in the working directory.
+        return ConfigLoader.parse(settings.encodePrettily(), Path.of("AgentOptions"), Agents.vocabulary());
+    }
+
+    @Nullable
+    PrometheusMeterRegistry registry() {
+        return registry;
+    }
+
+    List<Routes> routes() {
+        return routes;
+    }
+
+    boolean interceptsEventBus() {
+        return interceptEventBus;
+    }
+
+    /** Leaves a section of the wrong type for the loader to report. */
+    private static void disableUnlessSet(JsonObject settings, String name, String key) {
+        if (settings.getValue(name, new JsonObject()) instanceof JsonObject section
+                && !section.containsKey(key)
+                && !section.containsKey(key.replace('-', '_'))) {
+            settings.put(name, section.put(key, "none"));
+        }
+    }
+
+    private static JsonObject section(JsonObject settings, String name) {
+        JsonObject section = settings.getJsonObject(name, new JsonObject());
+        settings.put(name, section);
+        return section;
+    }
+}

@@ -1,0 +1,70 @@
+package io.quorumwatch.web;
+
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.Router;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The API for a host application's own server. An agent without a server deploys it, so that an outdated report still expires. */
+public final class HostedApi extends VerticleBase {
+
+    private final WebSources sources;
+    private final AgentClock clock;
+    private @Nullable ReportPulse reports;
+
+    public HostedApi(WebSources sources, AgentClock clock) {
+        this.sources = sources;
+        this.clock = clock;
+    }
+
+    @Override
+    public Future<?> start() {
+        reports = new ReportPulse(Timers.of(vertx), clock, sources.health());
+        reports.start();
+        return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<?> stop() {
+        if (reports != null) {
+            reports.stop();
+        }
+        return Future.succeededFuture();
+    }
+
+    /** Creates a router for the caller's context. It outlives the agent, and returns 503 once that is stopping. */
+    public Router router(Vertx host, BooleanSupplier stopping) {
+        Context caller = host.getOrCreateContext();
+        Router router = Router.router(host);
+        router.route().handler(request -> {
+            HttpMethod method = request.request().method();
+            Answer.guard(request.response());
+            if (stopping.getAsBoolean()) {
+                Answer.refusal(503, "the agent is not running", "deploy it again")
+                        .to(request.request());
+            } else if (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD)) {
+                // Cached responses belong to one context, even if several servers share this router.
+                caller.runOnContext(now -> request.next());
+            } else {
+                request.next();
+            }
+        });
+        HealthRoutes health = new HealthRoutes(new HealthPages(sources.health(), caller));
+        WebFace.routes(host, health, new ProbeRoutes(sources, clock), noBridge -> {}, sources, clock)
+                .forEach(routes -> routes.mount(router));
+        sources.more().forEach(routes -> routes.mount(router));
+        return router;
+    }
+
+    /** Returns a member's serving state as its readiness endpoint shows it, or null if there is no such member. */
+    public @Nullable Map<String, Object> serving(String cluster, String member) {
+        return new ClusterDirectory(sources).serving(cluster, member, clock.wall());
+    }
+}

@@ -1,0 +1,311 @@
+package io.quorumwatch.wiring;
+
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.BusCodec;
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.face.web.Routes;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.fleet.transport.FleetTransports;
+import io.quorumwatch.fleet.transport.SubscriberEndpoint;
+import io.quorumwatch.metrics.DetailCollector;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.discovery.DiscoveryFailure;
+import io.quorumwatch.source.discovery.DiscoveryListener;
+import io.quorumwatch.source.discovery.DiscoverySettings;
+import io.quorumwatch.source.discovery.MemberDiscovery;
+import io.quorumwatch.source.discovery.MemberTerms;
+import io.quorumwatch.source.logs.LogTally;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.PauseWatch;
+import io.quorumwatch.time.Timers;
+import io.quorumwatch.watcher.Watchers;
+import io.quorumwatch.web.WebFace;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.ext.web.Router;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The parts of one agent, and the order in which they start and stop.
+ *
+ * <p>The HTTP server is first, so that probes see a live agent that is not ready yet. Then consumers start before producers, so that no
+ * message is lost: the outputs, the watchers and the sources. They stop in reverse. Public methods may be called from any thread.
+ */
+public final class AgentRuntime {
+
+    /** How long {@code /health} returns {@code shutting_down} before the port closes, so that load balancers notice. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    private static final Logger logger = LoggerFactory.getLogger("io.quorumwatch.Agent");
+
+    private final AgentClock clock;
+    private final Outputs outputs;
+    private final Watchers watchers;
+    private final SelfMonitor selfMonitor;
+    private final HttpAssembly http;
+    private final WebFace face;
+    private final Sources sources;
+    private final MemberDiscovery discovery;
+    private final WebConfig web;
+    private final String host;
+    private final AgentConfig atStart;
+    private final ActiveConfig active;
+    private final @Nullable FleetAssembly fleet;
+    private final Deployments parts = new Deployments(this::vertx);
+    private volatile @Nullable Context context;
+    private Future<Void> started = Future.succeededFuture();
+    private @Nullable Future<Void> stopped;
+    private volatile boolean stopping;
+
+    public AgentRuntime(
+            AgentConfig config,
+            PrometheusMeterRegistry registry,
+            Profiles profiles,
+            AgentClock clock,
+            WebConfig web,
+            List<Routes> routes) {
+        this(
+                config,
+                registry,
+                profiles,
+                clock,
+                web,
+                routes,
+                config.fleet() == null ? null : FleetTransports.create(config.fleet(), clock));
+    }
+
+    /** The transport is null unless the configuration has a fleet. */
+    public AgentRuntime(
+            AgentConfig config,
+            PrometheusMeterRegistry registry,
+            Profiles profiles,
+            AgentClock clock,
+            WebConfig web,
+            List<Routes> routes,
+            @Nullable FleetTransport transport) {
+        this.clock = clock;
+        this.web = web;
+        host = config.http().host();
+        atStart = config.withClusters(List.of());
+        WatchPlans plans = new WatchPlans(profiles);
+        watchers = new Watchers(clock);
+        outputs = new Outputs(config, plans, registry, watchers.self(), transport, clock);
+        selfMonitor = new SelfMonitor(clock, this::logs, outputs.health(), outputs.metrics());
+        sources =
+                new Sources(profiles, config.agent().journalDirectory(), () -> vertx().eventBus(), selfMonitor, clock);
+        outputs.metrics().include(new DetailCollector(sources.details()));
+        active = new ActiveConfig(config, plans, outputs, watchers, sources, selfMonitor);
+        discovery = new MemberDiscovery(
+                cluster -> MemberTerms.of(profiles.profile(cluster).terms()),
+                new DiscoveryResults(),
+                DiscoverySettings.usual(),
+                clock);
+        fleet = transport == null
+                ? null
+                : new FleetAssembly(transport, profiles, outputs, sources, active, discovery, clock);
+        http = new HttpAssembly(
+                config, web, List.copyOf(routes), outputs, sources, fleet == null ? null : fleet.sources(), clock);
+        face = http.face();
+    }
+
+    /** Call before the start; see {@link io.quorumwatch.health.HealthAggregator#interceptBus}. */
+    public AgentRuntime interceptBus() {
+        outputs.health().interceptBus();
+        return this;
+    }
+
+    /** Call on the context of the verticle that owns the parts. */
+    public Future<Void> start(Context owner) {
+        context = owner;
+        BusCodec.registerAll(vertx().eventBus());
+        started = parts.start(atStart.http().enabled() ? face : http.hosted())
+                .compose(done -> parts.start(new SubscriberEndpoint(atStart, this::health)))
+                .compose(done -> parts.startInOrder(outputs.verticles()))
+                .compose(done -> outputs.resume())
+                .compose(done -> parts.start(discovery))
+                .compose(done -> discovery.watch(active.requested()))
+                .compose(active::expect)
+                .compose(done -> parts.startTogether(watchers.verticles()))
+                .compose(done -> parts.start(selfMonitor))
+                .compose(done -> parts.start(
+                        new PauseWatch(clock, doubt -> vertx().eventBus().publish(Addresses.DOUBT, doubt))))
+                .compose(done -> parts.startInOrder(sources.verticles()))
+                .compose(done -> active.begin(outputs.remembered()))
+                .compose(done -> parts.startTogether(http.services()))
+                .compose(done -> fleet == null ? Future.succeededFuture() : fleet.start(owner, parts))
+                .compose(done -> ifServing(face::prepare))
+                .onSuccess(done -> parts.detachFrom(owner))
+                .onSuccess(done -> logger.atInfo()
+                        .addKeyValue("listen", listen())
+                        .addKeyValue("clusters", active.clusters())
+                        .log("agent_started"))
+                .recover(this::notStarted);
+        return started;
+    }
+
+    /** Vert.x undeploys all children of a verticle that fails to start at once, so a stop in progress must finish first. */
+    private Future<Void> notStarted(Throwable failure) {
+        return parts.stopped().compose(done -> Future.failedFuture(failure));
+    }
+
+    public String listen() {
+        if (!atStart.http().enabled()) {
+            return "none";
+        }
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + face.actualPort();
+    }
+
+    public HealthReport health() {
+        return outputs.snapshot().report();
+    }
+
+    private LogTally.Sum logs() {
+        return sources.logs();
+    }
+
+    public List<Incident> openIncidents() {
+        return outputs.board().picture().open();
+    }
+
+    /** Returns a member's serving state, or null if there is no such member. */
+    @Nullable
+    Map<String, Object> serving(String cluster, String member) {
+        return http.hosted().serving(cluster, member);
+    }
+
+    public Router router() {
+        return http.hosted().router(vertx(), this::isStopping);
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /** Waits for the start. Without {@code nextWeb}, the users and the certificate stay as they are. */
+    public Future<Void> reload(AgentConfig next, @Nullable WebConfig nextWeb) {
+        return OnContext.run(
+                context(),
+                () -> started.compose(begun ->
+                                ifServing(() -> nextWeb == null ? Future.succeededFuture() : face.change(nextWeb)))
+                        .compose(changed -> {
+                            logRestartKeys(next, nextWeb);
+                            http.reload(next);
+                            return apply(next);
+                        })
+                        .onSuccess(scraped -> {
+                            outputs.selfReport().reloaded(null);
+                            logger.atInfo()
+                                    .addKeyValue("clusters", next.clusters().size())
+                                    .log("config_reloaded");
+                        }));
+    }
+
+    private Future<Void> apply(AgentConfig next) {
+        if (fleet != null) {
+            return outputs.useReceivers(next.notification()).compose(changed -> fleet.reload(next));
+        }
+        active.request(next);
+        return outputs.useReceivers(next.notification())
+                .compose(changed -> discovery.watch(next))
+                .compose(found -> active.isRequested(next) ? active.apply(found) : active.applied());
+    }
+
+    private void logRestartKeys(AgentConfig next, @Nullable WebConfig nextWeb) {
+        List<String> keys = new ArrayList<>(atStart.needingRestart(next));
+        if (nextWeb != null && (web.tls() == null) != (nextWeb.tls() == null)) {
+            keys.add("http.web-config-file");
+        }
+        keys.forEach(key -> logger.atWarn().addKeyValue("key", key).log("setting_needs_restart"));
+    }
+
+    private final class DiscoveryResults implements DiscoveryListener {
+
+        @Override
+        public void found(AgentConfig requested, AgentConfig found) {
+            // A change during the start would begin without the restored state.
+            context().runOnContext(now -> started.onComplete(begun -> applyFound(requested, found), notStarted -> {}));
+        }
+
+        private void applyFound(AgentConfig requested, AgentConfig found) {
+            // Results for a replaced configuration are dropped: discovery reports them again for the new one.
+            if (active.isRequested(requested) && !stopping) {
+                active.apply(found)
+                        .onSuccess(done -> logger.atInfo()
+                                .addKeyValue("members", found.memberCount())
+                                .log("members_changed"))
+                        .onFailure(failure -> logger.error("members_change_failed", failure));
+            }
+        }
+
+        @Override
+        public void noted(int standing, Map<DiscoveryFailure, Long> counted) {
+            if (selfMonitor.reportsDiscovery()
+                    || active.requested().clusters().stream().anyMatch(cluster -> cluster.discover() != null)) {
+                selfMonitor.noteDiscovery(standing, counted);
+            }
+        }
+    }
+
+    public void refuseReload(String why) {
+        context().runOnContext(now -> outputs.selfReport().reloaded(why));
+        logger.atError().addKeyValue("error", why).log("config_reload_failed");
+    }
+
+    /** Reports {@code shutting_down} and hands clusters over, then stops the parts. A start in progress fails. Idempotent. */
+    public Future<Void> stop() {
+        if (context == null) {
+            return Future.succeededFuture();
+        }
+        return OnContext.run(context(), () -> {
+            if (stopped == null) {
+                stopped = stopInOrder();
+            }
+            return stopped;
+        });
+    }
+
+    private Future<Void> stopInOrder() {
+        stopping = true;
+        logger.atInfo().log("agent_stopping");
+        return face.beginShutdown()
+                .compose(announced -> Future.join(
+                        ifServing(this::grace), fleet == null ? Future.succeededFuture() : fleet.handOver()))
+                .transform(handedOver -> parts.stop())
+                .eventually(() -> started)
+                .andThen(done -> {
+                    outputs.snapshot().outdate(health());
+                    logger.atInfo().log("agent_stopped");
+                });
+    }
+
+    private Context context() {
+        return Objects.requireNonNull(context, "the agent has not been deployed yet");
+    }
+
+    private Vertx vertx() {
+        return context().owner();
+    }
+
+    private Future<Void> ifServing(Supplier<Future<Void>> step) {
+        return atStart.http().enabled() ? step.get() : Future.succeededFuture();
+    }
+
+    private Future<Void> grace() {
+        return Alarm.after(Timers.of(vertx()), clock, GRACE);
+    }
+}
