@@ -68,7 +68,7 @@ public final class AccessFiles {
         return password == null ? Future.succeededFuture("") : secret(password);
     }
 
-    Future<ClientSSLOptions> tls(Access access) {
+    public Future<ClientSSLOptions> tls(Access access) {
         ClientSSLOptions options = new ClientSSLOptions();
         options.setHostnameVerificationAlgorithm(access.insecureSkipVerify() ? "" : "HTTPS");
         options.setTrustAll(access.insecureSkipVerify());

@@ -1,10 +1,13 @@
 package io.quorumwatch.client;
 
+import io.quorumwatch.config.ClientOptions;
 import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
+import io.vertx.core.MultiMap;
 import java.net.URI;
+import java.util.stream.Stream;
 
 /**
  * The parts of a URL, with the client settings for it.
@@ -14,6 +17,7 @@ import java.net.URI;
  * @param authority the value of the {@code Host} header
  */
 public record Endpoint(String host, int port, boolean tls, String path, String authority, Access access) {
+    private static final int MIN_SECRET_LENGTH = 8;
 
     /**
      * Splits a URL.
@@ -46,6 +50,34 @@ public record Endpoint(String host, int port, boolean tls, String path, String a
     /** Returns the request target for a path on this server. A forwarding proxy needs the absolute URL. */
     public String requestTarget(String pathAndQuery) {
         return isForwarded() ? "http://" + authority + pathAndQuery : pathAndQuery;
+    }
+
+    /** The same host and path. */
+    public Endpoint with(int otherPort, Access otherAccess) {
+        return new Endpoint(
+                host,
+                otherPort,
+                tls,
+                path,
+                otherPort == port ? authority : authority.replaceFirst("(:\\d+)?$", ":" + otherPort),
+                otherAccess);
+    }
+
+    /** Removes the secret parts of this address from a server's text. */
+    public String scrub(String text) {
+        return Urls.scrub(text, URI.create("http://" + authority + path));
+    }
+
+    /** Also removes the request's credentials and the values of its configured headers. */
+    public String scrub(String text, MultiMap sent) {
+        return Stream.concat(
+                        Stream.of("Authorization", "Proxy-Authorization"),
+                        access.client().headers().stream().map(ClientOptions.Header::name))
+                .flatMap(name -> sent.getAll(name).stream())
+                .map(value -> value.replaceFirst("(?i)^(basic|bearer) ", ""))
+                // Replacing a shorter value would garble the message.
+                .filter(value -> value.length() >= MIN_SECRET_LENGTH)
+                .reduce(scrub(text), (scrubbed, secret) -> scrubbed.replace(secret, Urls.REDACTED));
     }
 
     /** Plain HTTP is forwarded instead of tunnelled, because many proxies allow CONNECT only to port 443. */

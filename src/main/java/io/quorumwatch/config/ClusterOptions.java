@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.MemberConfig.Access;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -15,13 +16,41 @@ import org.jspecify.annotations.Nullable;
  * @param notReadyOnPage whether every page makes the cluster {@code not_ready}, even while it serves
  * @param labels added to the cluster's notifications, for routing
  * @param agents the fleet agents that may monitor the cluster; empty if any may
+ * @param writeCheck null unless the agent may write to the cluster
  */
 public record ClusterOptions(
         @Nullable Duration probeEvery,
         Duration reconnectEvery,
         boolean notReadyOnPage,
         Map<String, String> labels,
-        List<String> agents) {
+        List<String> agents,
+        @Nullable WriteCheck writeCheck) {
+
+    /** The settings of {@code write-check}. Its credentials and its TLS settings, where it has them, replace those of the member. */
+    public record WriteCheck(Duration every, Access access) {
+        public static final WriteCheck DEFAULT = new WriteCheck(Duration.ofSeconds(10), Access.PLAIN);
+
+        /** The settings for checking a member that has these. */
+        public Access over(Access member) {
+            Access login = access.hasCredentials() ? access : member;
+            Access tls = access.speaksTls() ? access : member;
+            ClientOptions.Proxy proxy =
+                    (access.client().proxy() == null ? member : access).client().proxy();
+            return new Access(
+                    login.bearerTokenFile(),
+                    login.basicUser(),
+                    login.basicPasswordFile(),
+                    tls.caFile(),
+                    tls.serverName(),
+                    tls.insecureSkipVerify(),
+                    tls.identity(),
+                    new ClientOptions(
+                            login.client().basicPassword(),
+                            login.client().authorization(),
+                            login.client().headers(),
+                            proxy));
+        }
+    }
 
     public static final ClusterOptions DEFAULTS =
             new ClusterOptions(Duration.ofSeconds(10), Duration.ofSeconds(30), false);
@@ -31,6 +60,16 @@ public record ClusterOptions(
         agents = List.copyOf(agents);
     }
 
+    /** Creates options without a write check. */
+    public ClusterOptions(
+            @Nullable Duration probeEvery,
+            Duration reconnectEvery,
+            boolean notReadyOnPage,
+            Map<String, String> labels,
+            List<String> agents) {
+        this(probeEvery, reconnectEvery, notReadyOnPage, labels, agents, null);
+    }
+
     /** Creates options without labels or pinned agents. */
     public ClusterOptions(@Nullable Duration probeEvery, Duration reconnectEvery, boolean notReadyOnPage) {
         this(probeEvery, reconnectEvery, notReadyOnPage, Map.of(), List.of());
@@ -38,22 +77,26 @@ public record ClusterOptions(
 
     /** Returns a copy with another probe interval; null disables probes. */
     public ClusterOptions withProbeEvery(@Nullable Duration interval) {
-        return new ClusterOptions(interval, reconnectEvery, notReadyOnPage, labels, agents);
+        return new ClusterOptions(interval, reconnectEvery, notReadyOnPage, labels, agents, writeCheck);
     }
 
     public ClusterOptions withReconnectEvery(Duration interval) {
-        return new ClusterOptions(probeEvery, interval, notReadyOnPage, labels, agents);
+        return new ClusterOptions(probeEvery, interval, notReadyOnPage, labels, agents, writeCheck);
     }
 
     public ClusterOptions withNotReadyOnPage(boolean enabled) {
-        return new ClusterOptions(probeEvery, reconnectEvery, enabled, labels, agents);
+        return new ClusterOptions(probeEvery, reconnectEvery, enabled, labels, agents, writeCheck);
     }
 
     public ClusterOptions withLabels(Map<String, String> changed) {
-        return new ClusterOptions(probeEvery, reconnectEvery, notReadyOnPage, changed, agents);
+        return new ClusterOptions(probeEvery, reconnectEvery, notReadyOnPage, changed, agents, writeCheck);
     }
 
     public ClusterOptions withAgents(List<String> changed) {
-        return new ClusterOptions(probeEvery, reconnectEvery, notReadyOnPage, labels, changed);
+        return new ClusterOptions(probeEvery, reconnectEvery, notReadyOnPage, labels, changed, writeCheck);
+    }
+
+    public ClusterOptions withWriteCheck(@Nullable WriteCheck changed) {
+        return new ClusterOptions(probeEvery, reconnectEvery, notReadyOnPage, labels, agents, changed);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.ClusterOptions.WriteCheck;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.MemberConfig.Access;
@@ -126,6 +127,16 @@ final class ClusterReader {
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList());
+        Setting write = section.find("write-check");
+        if (write != null && write.isMapping()) {
+            Section keys = write.section();
+            Duration every = Objects.requireNonNullElse(keys.duration("every", USUAL_POLL), WriteCheck.DEFAULT.every());
+            options = options.withWriteCheck(
+                    new WriteCheck(every, new AccessReader(files).read(keys, Access.PLAIN, null)));
+            keys.close();
+        } else if (section.flag("write-check", false)) {
+            options = options.withWriteCheck(WriteCheck.DEFAULT);
+        }
         options = options.withLabels(LabelsReader.read(section));
         Duration reconnect = section.duration("reconnect-every", FASTEST_POLL);
         return reconnect == null ? options : options.withReconnectEvery(reconnect);

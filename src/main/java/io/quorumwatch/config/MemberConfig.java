@@ -107,6 +107,14 @@ public record MemberConfig(
         /** No credentials, the system's certificates. */
         public static final Access PLAIN = new Access(null, null, null, null, null, false);
 
+        /** A configured header counts, because it may hold a token. */
+        public boolean hasCredentials() {
+            return bearerTokenFile != null
+                    || basicUser != null
+                    || client.authorization() != null
+                    || !client.headers().isEmpty();
+        }
+
         /** Whether anything is said about TLS, which only an {@code https} address can have. */
         public boolean speaksTls() {
             return caFile != null || serverName != null || insecureSkipVerify || identity != null;

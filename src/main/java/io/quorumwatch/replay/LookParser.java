@@ -80,7 +80,8 @@ final class LookParser {
                 node.path("body").asText(""),
                 node.path("extra").asBoolean(),
                 ProbeJson.read(node),
-                ResponsesJson.read(node));
+                ResponsesJson.read(node),
+                ProbeJson.readChecks(node));
     }
 
     private static boolean isTime(JsonNode at) {

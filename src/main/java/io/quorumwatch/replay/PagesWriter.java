@@ -62,6 +62,7 @@ final class PagesWriter implements Closeable {
             json.writeBooleanField("extra", true);
         }
         ResponsesJson.write(json, look.responses(), look.member().metrics());
+        ProbeJson.writeChecks(json, look.checks());
         ProbeJson.write(json, look.probe(), look.member().metrics());
         json.writeEndObject();
         json.writeRaw('\n');

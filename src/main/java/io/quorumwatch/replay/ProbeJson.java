@@ -2,6 +2,7 @@ package io.quorumwatch.replay;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -85,6 +86,41 @@ final class ProbeJson {
                         time(probe.path("client_certificate_expiry"))),
                 responses,
                 readPeerCertificates(probe));
+    }
+
+    /** Writes the optional field {@code checks}: the latest result of each kind. */
+    static void writeChecks(JsonGenerator json, List<ClientCheck> checks) throws IOException {
+        if (checks.isEmpty()) {
+            return;
+        }
+        json.writeObjectFieldStart("checks");
+        for (ClientCheck check : checks) {
+            json.writeObjectFieldStart(check.kind().word());
+            json.writeStringField("outcome", check.outcome().word());
+            json.writeNumberField("at", check.at().toEpochMilli());
+            json.writeNumberField("seconds", check.seconds());
+            json.writeStringField("error", check.error());
+            json.writeEndObject();
+        }
+        json.writeEndObject();
+    }
+
+    /** Ignores kinds and outcomes that this release does not know. */
+    static List<ClientCheck> readChecks(JsonNode line) {
+        return Arrays.stream(ClientCheck.Kind.values())
+                .flatMap(kind -> {
+                    JsonNode check = line.path("checks").path(kind.word());
+                    return Arrays.stream(ClientCheck.Outcome.values())
+                            .filter(outcome ->
+                                    outcome.word().equals(check.path("outcome").textValue()))
+                            .map(outcome -> new ClientCheck(
+                                    kind,
+                                    outcome,
+                                    Instant.ofEpochMilli(check.path("at").asLong()),
+                                    check.path("seconds").asDouble(),
+                                    check.path("error").textValue()));
+                })
+                .toList();
     }
 
     private static void writePeerCertificates(JsonGenerator json, List<PeerCertificate> certificates)

@@ -50,6 +50,11 @@ final class RecordedConfig {
             keys.put("reconnect-every", DurationText.format(settings.reconnectEvery()));
             keys.put("not-ready-on-page", settings.notReadyOnPage());
         }
+        if (settings.writeCheck() != null) {
+            keys.put(
+                    "write-check",
+                    Map.of("every", DurationText.format(settings.writeCheck().every())));
+        }
         Map<String, Object> parameters = new TreeMap<>();
         cluster.parameters()
                 .values()

@@ -1,9 +1,11 @@
 package io.quorumwatch.replay;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.ProbeResult;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param extra whether it was asked out of turn, because a connection closed unexpectedly
  * @param probe the latest probe of the member; null if none was recorded
  * @param responses the responses to the profile's JSON requests, by name
+ * @param checks the latest client check of each kind
  */
 public record RecordedLook(
         long line,
@@ -31,7 +34,23 @@ public record RecordedLook(
         String body,
         boolean extra,
         @Nullable ProbeResult probe,
-        Map<String, JsonResponse> responses) {
+        Map<String, JsonResponse> responses,
+        List<ClientCheck> checks) {
+
+    /** A scrape without client checks. */
+    public RecordedLook(
+            long line,
+            Instant askedAt,
+            Instant answeredAt,
+            String member,
+            @Nullable ScrapeFailure failure,
+            int status,
+            String body,
+            boolean extra,
+            @Nullable ProbeResult probe,
+            Map<String, JsonResponse> responses) {
+        this(line, askedAt, answeredAt, member, failure, status, body, extra, probe, responses, List.of());
+    }
 
     /** A scrape without JSON requests. */
     public RecordedLook(

@@ -84,30 +84,32 @@ final class ReplayedCluster {
         ScrapeFailure failure = isAnswered ? reader.format().refusal(look.status()) : look.failure();
         if (failure != null) {
             return reader.read(new Look(
-                    cluster.name(),
-                    member,
-                    look.askedAt(),
-                    look.answeredAt(),
-                    failure,
-                    isAnswered ? "status " + look.status() : null,
-                    Page.EMPTY,
-                    look.extra(),
-                    null));
+                            cluster.name(),
+                            member,
+                            look.askedAt(),
+                            look.answeredAt(),
+                            failure,
+                            isAnswered ? "status " + look.status() : null,
+                            Page.EMPTY,
+                            look.extra(),
+                            null)
+                    .withChecks(look.checks()));
         }
         PageResult page = parse(member.name(), look.body());
         boolean isAnothers = PageFormat.isAnothers(look.status(), page.failure());
         MemberReading reading = reader.read(new Look(
-                cluster.name(),
-                member,
-                look.askedAt(),
-                look.answeredAt(),
-                isAnothers ? ScrapeFailure.BAD_STATUS : page.failure(),
-                isAnothers ? "status " + look.status() : null,
-                page.page(),
-                look.extra(),
-                null,
-                look.probe(),
-                look.responses()));
+                        cluster.name(),
+                        member,
+                        look.askedAt(),
+                        look.answeredAt(),
+                        isAnothers ? ScrapeFailure.BAD_STATUS : page.failure(),
+                        isAnothers ? "status " + look.status() : null,
+                        page.page(),
+                        look.extra(),
+                        null,
+                        look.probe(),
+                        look.responses())
+                .withChecks(look.checks()));
         return reading.signals().isFalse(Signal.IN_GROUP) && hides(look.body()) ? withoutGroup(reading) : reading;
     }
 

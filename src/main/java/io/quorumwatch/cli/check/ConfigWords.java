@@ -147,6 +147,10 @@ final class ConfigWords {
                 value(options.reconnectEvery()),
                 "not-ready-on-page",
                 value(options.notReadyOnPage()),
+                "write-check",
+                options.writeCheck() == null
+                        ? "off"
+                        : "every " + value(options.writeCheck().every()),
                 "labels",
                 value(options.labels()),
                 "agents",

@@ -84,7 +84,7 @@ public final class ProfileFile {
                 sources.named(),
                 // Last, because parsing the other sections collects the JSON sources.
                 new JsonSources(
-                        new RequestPlan(requests.requests(), path),
+                        new RequestPlan(requests.requests(), path, ChecksParser.parse(layers)),
                         requests.sources(),
                         PeersParser.parse(layers.last("peers"), requests),
                         SetupChecks.parse(layers, requests)));

@@ -28,6 +28,7 @@ public record ProfileLayer(
                 "requests",
                 "peers",
                 "topology",
+                "checks",
                 "version",
                 "setup-hints",
                 "parameters",

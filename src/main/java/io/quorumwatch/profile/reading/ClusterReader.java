@@ -162,6 +162,13 @@ public final class ClusterReader implements LookReader {
 
     @Override
     public MemberReading read(Look look) {
+        MemberReading reading = interpret(look);
+        return look.checks().isEmpty()
+                ? reading
+                : reading.with(reading.signals(), reading.status().withChecks(look.checks()));
+    }
+
+    private MemberReading interpret(Look look) {
         if (look.answeredAt().plus(SET_BACK).isBefore(newest)) {
             startOver();
         }

@@ -83,8 +83,15 @@ final class ClusterScraper extends VerticleBase {
         Timers timers = Timers.of(vertx);
         MemberProber.Settings probes =
                 MemberProber.Settings.of(cluster, outlet.reader(), connector, vertx, () -> cluster.members());
-        WatchedMember.Shared shared =
-                new WatchedMember.Shared(clients, probes, cluster.pollEvery(), this::lookAgain, this::watchDeadlines);
+        ClusterChecks checks = new ClusterChecks(
+                vertx,
+                cluster,
+                outlet.reader(),
+                settings,
+                clock,
+                () -> outlet.observer().backlog().toMillis() > MIN_BACKLOG_MILLIS);
+        WatchedMember.Shared shared = new WatchedMember.Shared(
+                clients, probes, checks, cluster.pollEvery(), this::lookAgain, this::watchDeadlines);
         addMembers(shared);
         PollLoop loop = new PollLoop(timers, clock, cluster.pollEvery(), this::tick);
         running = new Running(connector, pages, shared, loop, new Alarm(timers, clock, this::endOverdueLooks));
@@ -161,7 +168,8 @@ final class ClusterScraper extends VerticleBase {
         members.forEach(WatchedMember::stop);
         pools.leave(stopping.pages());
         stopping.shared().clients().close();
-        Future<Void> closed = stopping.connector().close();
+        Future<Void> closed =
+                stopping.connector().close().eventually(stopping.shared().checks()::close);
         return follower == null ? closed : Future.join(closed, follower.stop(checkpoints));
     }
 

@@ -61,8 +61,8 @@ final class Connector {
 
     private final HttpClientAgent client;
     private final MemberAddresses addresses;
-    private final AccessFiles access;
-    private final Requests requests;
+    final AccessFiles access;
+    final Requests requests;
     private final Duration timeout;
     private final ScrapeSettings settings;
     private final String accept;

@@ -1,10 +1,12 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param probe the latest completed probe of the member; null before the first
  * @param responses the latest response to each of the profile's JSON requests, by name; empty when the scrape failed
  * @param explanation the server's own text for an error status, as one short line without our credentials; null if it gave none
+ * @param checks the latest client check of each kind
  */
 public record Look(
         String watched,
@@ -36,7 +39,8 @@ public record Look(
         @Nullable ByteBuffer body,
         @Nullable ProbeResult probe,
         Map<String, JsonResponse> responses,
-        @Nullable String explanation) {
+        @Nullable String explanation,
+        List<ClientCheck> checks) {
 
     public Look {
         responses = Map.copyOf(responses);
@@ -55,7 +59,20 @@ public record Look(
             @Nullable ByteBuffer body,
             @Nullable ProbeResult probe,
             Map<String, JsonResponse> responses) {
-        this(watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, responses, null);
+        this(
+                watched,
+                member,
+                askedAt,
+                answeredAt,
+                failure,
+                error,
+                page,
+                extra,
+                body,
+                probe,
+                responses,
+                null,
+                List.of());
     }
 
     /** A scrape without JSON requests. */
@@ -113,17 +130,62 @@ public record Look(
                 body,
                 latest,
                 responses,
-                explanation);
+                explanation,
+                checks);
     }
 
     /** A copy that carries the given responses. */
     public Look withResponses(Map<String, JsonResponse> others) {
         return new Look(
-                watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, others, explanation);
+                watched,
+                member,
+                askedAt,
+                answeredAt,
+                failure,
+                error,
+                page,
+                extra,
+                body,
+                probe,
+                others,
+                explanation,
+                checks);
     }
 
     Look withExplanation(@Nullable String text) {
         return new Look(
-                watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, responses, text);
+                watched,
+                member,
+                askedAt,
+                answeredAt,
+                failure,
+                error,
+                page,
+                extra,
+                body,
+                probe,
+                responses,
+                text,
+                checks);
+    }
+
+    /** A copy that carries the given checks. */
+    public Look withChecks(List<ClientCheck> latest) {
+        return latest.equals(checks)
+                ? this
+                : new Look(
+                        watched,
+                        member,
+                        askedAt,
+                        answeredAt,
+                        failure,
+                        error,
+                        page,
+                        extra,
+                        body,
+                        probe,
+                        responses,
+                        explanation,
+                        latest);
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.netty.buffer.Unpooled;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.ErrorBody;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.time.AgentClock;
@@ -275,7 +276,9 @@ final class MemberClient {
     @Nullable
     String explanation(LookProgress ended) {
         ByteBuffer body = ended.errorBody == null ? ended.body() : ended.errorBody;
-        return body == null ? null : ErrorBody.explanation(body, text -> target.scrub(text, sent));
+        return body == null
+                ? null
+                : ErrorBody.explanation(body, text -> target.endpoint().scrub(text, sent));
     }
 
     /** Has the page read where it lies, if that is possible; else it comes through the response's handler. */

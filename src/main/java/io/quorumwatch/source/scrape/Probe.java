@@ -144,7 +144,7 @@ final class Probe {
         if (!response.body().stripLeading().startsWith("{")) {
             return "";
         }
-        return response.status() == 200 ? response.body() : target.scrub(response.body(), sentHeaders);
+        return response.status() == 200 ? response.body() : target.endpoint().scrub(response.body(), sentHeaders);
     }
 
     private Future<Connector.Opened> connect() {

@@ -93,10 +93,10 @@ final class ScrapeClient {
             exchanges.add(new Exchange(null, shared.metrics, target, inquiry, false));
         }
         for (JsonRequest request : shared.plan.requests()) {
-            if (request.needsCredentials() && !target.hasCredentials()) {
+            if (request.needsCredentials() && !target.access().hasCredentials()) {
                 continue;
             }
-            Target to = shared.plan.target(target, request, shared.hasMetrics);
+            Target to = shared.plan.target(target, request.path(), request.port(), shared.hasMetrics);
             Inquiry post = request.body() == null ? null : response -> response == null ? request.body() : null;
             exchanges.add(new Exchange(request, shared.json, to, post, to.port() != target.port()));
         }

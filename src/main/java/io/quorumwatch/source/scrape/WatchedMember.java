@@ -3,11 +3,14 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,7 @@ final class WatchedMember implements ScrapeClient.Listener {
     private final ReadingOutlet outlet;
     private final Shared shared;
     private final MemberProber prober;
+    private final List<Checker> checkers;
     private final Alarm retry;
     private boolean started;
 
@@ -55,6 +59,7 @@ final class WatchedMember implements ScrapeClient.Listener {
     record Shared(
             ScrapeClient.Factory clients,
             MemberProber.Settings probes,
+            ClusterChecks checks,
             Duration pollEvery,
             Consumer<WatchedMember> onClose,
             Runnable onScrape) {}
@@ -75,6 +80,11 @@ final class WatchedMember implements ScrapeClient.Listener {
         this.client = shared.clients().client(member, target, inquiry, this);
         this.prober =
                 new MemberProber(shared.probes(), target, clock, this::onProbeChanged, outlet.observer()::backlog);
+        this.checkers = shared.checks().of(member, news -> {
+            if (news) {
+                onProbeChanged();
+            }
+        });
         this.retry = new Alarm(shared.probes().timers(), clock, this::startRequested);
     }
 
@@ -110,6 +120,7 @@ final class WatchedMember implements ScrapeClient.Listener {
     void stop() {
         client.stop();
         prober.stop();
+        checkers.forEach(Checker::stop);
         retry.cancel();
         complete(running);
         complete(requested);
@@ -169,10 +180,15 @@ final class WatchedMember implements ScrapeClient.Listener {
 
     @Override
     public void scraped(Look scrape, long bytes, Duration took) {
-        Look look = scrape.withProbe(probeAtStart);
+        Look look = scrape.withProbe(probeAtStart)
+                .withChecks(checkers.stream()
+                        .map(Checker::latest)
+                        .filter(Objects::nonNull)
+                        .toList());
         droppedLines.onScrape(look, clock.nanos());
         MemberReading reading = outlet.pass(look, bytes, took);
         latest = reading;
+        checkers.forEach(checker -> checker.onReading(reading));
         prober.onScrape(look.failure(), reading.restarted());
         complete(running);
         habit.looked(look.failure(), reading.restarted());

@@ -1,6 +1,7 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,21 +13,22 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts a server's own explanation from the body of an error response. */
-final class ErrorBody {
+public final class ErrorBody {
 
     /** A larger body is ignored instead of cut, because half of a secret would not be recognized. */
-    static final int MAX_BYTES = 4096;
+    public static final int MAX_BYTES = 4096;
 
     private static final int MAX_LENGTH = 200;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private ErrorBody() {}
 
     /** One line: the first of a plain text, or the message of a JSON error. Null for HTML, other JSON and binary data. */
-    static @Nullable String explanation(ByteBuffer body, UnaryOperator<String> scrub) {
+    public static @Nullable String explanation(ByteBuffer body, UnaryOperator<String> scrub) {
         String text = decode(body).strip();
         if (text.startsWith("{")) {
-            JsonNode json =
-                    JsonResponse.of(0, StandardCharsets.UTF_8.encode(text)).json();
+            JsonNode json = parse(text);
             text = Stream.of("/errors/0", "/error", "/error/message", "/message")
                     .map(json::at)
                     .filter(JsonNode::isTextual)
@@ -42,9 +44,19 @@ final class ErrorBody {
                 .orElse("")
                 .replace('\t', ' ')
                 .strip();
-        if (!line.matches("[^\\p{C}\\p{Zl}\\p{Zp}\\uFFFD]+")) {
-            return null;
+        return line.matches("[^\\p{C}\\p{Zl}\\p{Zp}\\uFFFD]+") ? shorten(line) : null;
+    }
+
+    private static JsonNode parse(String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (IOException notJson) {
+            return JSON.missingNode();
         }
+    }
+
+    /** Cuts a line to 200 characters. */
+    public static String shorten(String line) {
         return line.codePointCount(0, line.length()) <= MAX_LENGTH
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH - 1)) + "…";

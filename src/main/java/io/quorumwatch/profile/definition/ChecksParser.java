@@ -1,0 +1,64 @@
+package io.quorumwatch.profile.definition;
+
+import io.quorumwatch.bus.ClientCheck.Kind;
+import io.quorumwatch.catalogue.ProfileNode;
+import io.quorumwatch.source.check.CheckSpec;
+import io.quorumwatch.source.check.Protocol;
+import java.util.List;
+import java.util.Locale;
+
+/** Parses a profile's {@code checks}. */
+final class ChecksParser {
+
+    private ChecksParser() {}
+
+    static List<CheckSpec> parse(Layers layers) {
+        layers.all("checks").forEach(section -> section.allowOnly("connect", "read", "write"));
+        return layers.merged("checks").entrySet().stream()
+                .map(entry -> check(Kind.valueOf(entry.getKey().toUpperCase(Locale.ROOT)), entry.getValue()))
+                .toList();
+    }
+
+    private static CheckSpec check(Kind kind, ProfileNode node) {
+        node.allowOnly(
+                "protocol",
+                "port",
+                "when",
+                "needs-credentials",
+                "hint",
+                "blind-spot",
+                "method",
+                "path",
+                "body",
+                "statuses",
+                "expect",
+                "denied",
+                "failed",
+                "skipped");
+        Protocol protocol = node.get("protocol").oneOf(List.of(Protocol.values()), Protocol.HTTP);
+        String path =
+                protocol == Protocol.HTTP || node.has("path") ? node.get("path").text() : "/";
+        if (!path.matches("/[\\w./~?&=:,+%{}-]*")) {
+            throw node.get("path").invalid("a URL path such as /v1/kv/quorumwatch");
+        }
+        List<String> methods = kind == Kind.WRITE ? List.of("GET", "POST", "PUT", "DELETE") : List.of("GET", "POST");
+        String method =
+                node.has("method") ? node.get("method").oneOf(methods, "method") : node.has("body") ? "POST" : "GET";
+        return new CheckSpec(
+                kind,
+                protocol,
+                node.get("port").texts(),
+                node.get("when").optionalText(),
+                node.get("needs-credentials").flag(),
+                node.get("hint").optionalText(),
+                new CheckSpec.Http(
+                        method,
+                        path,
+                        node.get("body").optionalText(),
+                        node.has("statuses") ? node.get("statuses").texts() : List.of("200"),
+                        node.has("expect") ? node.get("expect").text() : "",
+                        node.get("denied").texts(),
+                        node.get("failed").texts(),
+                        node.get("skipped").texts()));
+    }
+}

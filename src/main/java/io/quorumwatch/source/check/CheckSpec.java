@@ -1,0 +1,33 @@
+package io.quorumwatch.source.check;
+
+import io.quorumwatch.bus.ClientCheck.Kind;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A check as a profile declares it.
+ *
+ * @param ports numbers, and names of parameters or signals; the first with a value replaces the port of the member's URL
+ * @param when a signal without which the check does not run
+ * @param hint what to do if the check is denied
+ */
+public record CheckSpec(
+        Kind kind,
+        Protocol protocol,
+        List<String> ports,
+        @Nullable String when,
+        boolean needsCredentials,
+        @Nullable String hint,
+        Http http) {
+
+    /** The request of an HTTP check. The last three lists hold statuses and parts of the body. */
+    public record Http(
+            String method,
+            String path,
+            @Nullable String body,
+            List<String> statuses,
+            String expect,
+            List<String> denied,
+            List<String> failed,
+            List<String> skipped) {}
+}

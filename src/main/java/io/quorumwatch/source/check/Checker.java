@@ -1,0 +1,189 @@
+package io.quorumwatch.source.check;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.ClientCheck.Kind;
+import io.quorumwatch.bus.ClientCheck.Outcome;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.client.ErrorBody;
+import io.quorumwatch.client.Requests;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ClusterOptions.WriteCheck;
+import io.quorumwatch.config.Parameters;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Repeats one check of one member, also while its scrapes fail. Used from one event loop only. */
+public final class Checker {
+
+    /** A client's usual timeout. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
+    /** Servers log each denied request. */
+    private static final Duration DENIED_DELAY = Duration.ofSeconds(30);
+
+    /** What the checks of one cluster share. While the agent is {@code overloaded}, a timeout may be its own and is ignored. */
+    public record Shared(
+            Vertx vertx,
+            Timers timers,
+            AgentClock clock,
+            ClusterConfig cluster,
+            Requests requests,
+            AccessFiles files,
+            String userAgent,
+            BooleanSupplier overloaded) {}
+
+    private final Shared shared;
+    private final CheckSpec spec;
+    private final String member;
+    private final Endpoint endpoint;
+    private final Consumer<Boolean> onResult;
+    private final Check check;
+    private final @Nullable WriteCheck write;
+    private final @Nullable Duration interval;
+
+    /** The deadline of the running check, or else the start of the next. */
+    private final Alarm timer;
+
+    private Signals signals = Signals.NONE;
+    private @Nullable List<Object> situation;
+    private @Nullable Promise<CheckResult> running;
+    private @Nullable ClientCheck latest;
+    private boolean stopped;
+
+    /** {@code onResult} is told after each run whether the result is a failure or differs from the previous one. */
+    public Checker(Shared shared, CheckSpec spec, String member, Endpoint endpoint, Consumer<Boolean> onResult) {
+        this.shared = shared;
+        this.spec = spec;
+        this.member = member;
+        this.endpoint = endpoint;
+        this.onResult = onResult;
+        check = spec.protocol().factory.apply(spec);
+        write = spec.kind() == Kind.WRITE ? shared.cluster().options().writeCheck() : null;
+        interval = interval(spec, shared.cluster());
+        timer = new Alarm(shared.timers(), shared.clock(), this::onTimer);
+    }
+
+    /** Null if the cluster's configuration does not allow the check. */
+    public static @Nullable Duration interval(CheckSpec spec, ClusterConfig cluster) {
+        WriteCheck write = cluster.options().writeCheck();
+        return spec.kind() != Kind.WRITE ? cluster.options().probeEvery() : write == null ? null : write.every();
+    }
+
+    /** Replaces {@code {member}} and the names of parameters in braces. */
+    public static String expand(String text, String member, Parameters parameters) {
+        for (Map.Entry<String, Object> parameter : parameters.values().entrySet()) {
+            text = text.replace(
+                    "{" + parameter.getKey() + "}", parameter.getValue().toString());
+        }
+        return text.replace("{member}", member);
+    }
+
+    public @Nullable ClientCheck latest() {
+        return latest;
+    }
+
+    /** Starts the check after the first scrape, and brings it forward when scrapes start or stop failing or its guard changes. */
+    public void onReading(MemberReading reading) {
+        signals = reading.seen() ? reading.signals() : signals;
+        List<Object> now = List.of(reading.seen(), applies());
+        if (running == null && !stopped && interval != null && (!now.equals(situation) || reading.restarted())) {
+            situation = now;
+            timer.setIn(Duration.ZERO);
+        }
+    }
+
+    public void stop() {
+        stopped = true;
+        timer.cancel();
+        if (running != null) {
+            running.tryComplete(CheckResult.SKIPPED);
+        }
+    }
+
+    private double signal(String name) {
+        Signal builtIn = Signal.named(name);
+        return builtIn == null ? signals.get(name) : signals.get(builtIn);
+    }
+
+    private boolean applies() {
+        return spec.when() == null || signal(spec.when()) > 0;
+    }
+
+    private void onTimer() {
+        if (running != null) {
+            running.tryComplete(CheckResult.TIMED_OUT);
+            return;
+        }
+        Promise<CheckResult> result = Promise.promise();
+        running = result;
+        timer.setIn(TIMEOUT);
+        Instant at = shared.clock().wall();
+        long start = shared.clock().nanos();
+        var unusedEnd = result.future()
+                .onSuccess(ended -> finish(ended, at, (shared.clock().nanos() - start) / 1e9));
+        int port = spec.ports().stream()
+                .mapToLong(name -> name.matches("\\d{1,5}")
+                        ? Long.parseLong(name)
+                        : shared.cluster().parameters().number(name, (long) signal(name)))
+                .filter(number -> number > 0 && number <= 0xffff)
+                .mapToInt(Math::toIntExact)
+                .findFirst()
+                .orElse(endpoint.port());
+        Endpoint target = endpoint.with(port, write == null ? endpoint.access() : write.over(endpoint.access()));
+        CheckRun run = new CheckRun(
+                shared,
+                spec.kind(),
+                member,
+                target,
+                write != null && write.access().hasCredentials(),
+                result.future());
+        boolean skip = !applies()
+                || (spec.needsCredentials() && write == null && !target.access().hasCredentials());
+        var unused = Future.succeededFuture()
+                .compose(started -> skip ? Future.succeededFuture(CheckResult.SKIPPED) : check.run(run))
+                .otherwise(CheckResult::of)
+                .onSuccess(result::tryComplete);
+    }
+
+    private void finish(CheckResult result, Instant at, double seconds) {
+        running = null;
+        if (stopped || interval == null) {
+            return;
+        }
+        Outcome before = latest == null ? null : latest.outcome();
+        Outcome outcome = result.outcome();
+        if (outcome != Outcome.TIMED_OUT || !shared.overloaded().getAsBoolean()) {
+            String error = result.error() == null
+                    ? null
+                    : ErrorBody.shorten(result.error().replaceAll("[\\p{C}\\s]+", " "));
+            String hint = outcome == Outcome.DENIED && spec.hint() != null ? "; " + spec.hint() : "";
+            latest = outcome == null
+                    ? null
+                    : new ClientCheck(spec.kind(), outcome, at, seconds, error == null ? null : error + hint);
+        }
+        boolean failed = outcome == Outcome.FAILED || outcome == Outcome.TIMED_OUT;
+        timer.setIn(
+                failed
+                        ? Collections.min(List.of(RETRY_DELAY, interval))
+                        : outcome == Outcome.DENIED ? Collections.max(List.of(DENIED_DELAY, interval)) : interval);
+        onResult.accept(failed || outcome != before);
+    }
+}

@@ -1,0 +1,17 @@
+package io.quorumwatch.source.check;
+
+import io.quorumwatch.bus.Word;
+import java.util.function.Function;
+
+/** The values of a check's {@code protocol}. */
+@SuppressWarnings("ImmutableEnumChecker")
+public enum Protocol implements Word {
+    HTTP(HttpCheck::new),
+    ETCD(EtcdCheck::new);
+
+    final Function<CheckSpec, Check> factory;
+
+    Protocol(Function<CheckSpec, Check> factory) {
+        this.factory = factory;
+    }
+}

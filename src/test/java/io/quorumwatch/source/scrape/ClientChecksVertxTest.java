@@ -1,0 +1,131 @@
+package io.quorumwatch.source.scrape;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.ClientCheck.Outcome;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.testing.CustomProfiles;
+import io.quorumwatch.testing.FakeAnswer;
+import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.MockApi;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.junit5.VertxExtension;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@ExtendWith(VertxExtension.class)
+class ClientChecksVertxTest {
+
+    private Vertx vertx;
+    private MockApi member;
+
+    @BeforeEach
+    void start(Vertx vertx) throws Exception {
+        this.vertx = vertx;
+        member = new MockApi(vertx);
+    }
+
+    /** The first result of the only check; null if it is skipped or may not run. */
+    private ClientCheck check(String profile, String keys, String url) throws Exception {
+        ClusterConfig cluster = CustomProfiles.cluster(profile, keys + " members: [{name: a, metrics: '" + url + "'}]");
+        LookReader reader = Profiles.load().readerFor(cluster);
+        MemberReading reading = reader.read(
+                new Look("c", cluster.members().get(0), Instant.EPOCH, Instant.EPOCH, null, Page.EMPTY, false));
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        List<Checker> checkers = new ClusterChecks(
+                        vertx, cluster, reader, ScrapeSettings.forVersion("test"), new SystemClock(), () -> false)
+                .of(cluster.members().get(0), news -> ended.complete(null));
+        if (checkers.isEmpty()) {
+            return null;
+        }
+        vertx.runOnContext(ignored -> checkers.get(0).onReading(reading));
+        ended.get(Waiting.SECONDS, TimeUnit.SECONDS);
+        return checkers.get(0).latest();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            statuses: [200, 404]    | 404 | none           | PASSED |
+            expect: ok              | 200 | ok             | PASSED |
+            expect: ok              | 200 | no             | FAILED | status 200: no
+            method: GET             | 500 | no leader      | FAILED | status 500: no leader
+            method: GET             | 500 | s3cr3t-t0ken?  | FAILED | status 500: REDACTED?
+            method: GET             | 401 | hunter2        | DENIED | status 401
+            hint: grant it          | 403 | no ACL         | DENIED | status 403: no ACL; grant it
+            method: GET             | 429 | slow down      | DENIED | status 429: slow down
+            failed: [full]          | 429 | disk full      | FAILED | status 429: disk full
+            denied: [500]           | 500 | no ACL         | DENIED | status 500: no ACL
+            skipped: [learner]      | 503 | is a learner   |        |
+            when: leads             | 200 | ok             |        |
+            """)
+    void aResponseHasAnOutcome(String keys, int status, String body, Outcome outcome, String error) throws Exception {
+        member.put("/kv/a", status, body);
+
+        ClientCheck check = check(
+                "checks: {read: {path: '/kv/{member}', " + keys + "}}", "bearer-token: s3cr3t-t0ken,", member.url());
+
+        assertThat(check == null ? null : check.outcome()).isEqualTo(outcome);
+        assertThat(check == null ? null : check.error()).isEqualTo(error);
+    }
+
+    @Test
+    void nothingIsWrittenUnlessTheClusterAllowsIt() throws Exception {
+        String profile = "checks: {write: {method: PUT, path: /kv}}";
+
+        assertThat(check(profile, "", member.url())).isNull();
+        assertThat(check(profile, "write-check: false,", member.url())).isNull();
+        assertThat(member.requests()).isEmpty();
+
+        assertThat(check(profile, "bearer-token: reader, write-check: true,", member.url()))
+                .isNotNull();
+        assertThat(check(profile, "bearer-token: reader, write-check: {bearer-token: writer},", member.url()))
+                .isNotNull();
+        assertThat(member.requests()).containsExactly("PUT /kv Bearer reader", "PUT /kv Bearer writer");
+    }
+
+    @Test
+    void aParameterNamesThePortAndAClosedPortFails() throws Exception {
+        FakeMember other = FakeMember.start(vertx, FakeAnswer.page("ok"));
+        String profile = "parameters: {p: {type: number}}\nchecks: {read: {path: /kv, port: [p]}}";
+        String keys = "parameters: {p: " + other.port() + "},";
+
+        assertThat(check(profile, keys, member.url()).passed()).isTrue();
+        other.die();
+        assertThat(check(profile, keys, member.url()).outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(member.requests()).isEmpty();
+    }
+
+    @Test
+    void etcdsCheckLogsIn() throws Exception {
+        FakeMember etcd = FakeMember.start(
+                vertx,
+                (socket, request) -> (request.contains("/v3/auth/authenticate")
+                                ? FakeAnswer.page("{\"token\": \"granted\"}")
+                                : request.contains("granted")
+                                        ? FakeAnswer.page("{}")
+                                        : FakeAnswer.body("401 No", "", Buffer.buffer("invalid auth token")))
+                        .write(socket, request));
+
+        assertThat(check(
+                                "checks: {write: {protocol: etcd, method: POST, path: /v3/kv/txn}}",
+                                "write-check: {basic-auth: {username: u, password: p}},",
+                                etcd.metrics().toString())
+                        .passed())
+                .isTrue();
+    }
+}
