@@ -28,6 +28,7 @@
 {{- end -}}
 listen: 0.0.0.0:5701
 peers: {{ include "quorumwatch.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+size: {{ $fleet.agents }}
 replicas: {{ $fleet.replicas }}
 {{- if $fleet.tlsSecret }}
 tls:

@@ -2,6 +2,7 @@ package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Complaints;
@@ -10,6 +11,7 @@ import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.config.DurationText;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The restart is safe, and reserved if --reserve is given",
-            "1:The restart is not safe",
+            "1:The restart is not safe, or another holder has the reservation to release",
             "2:Invalid arguments or token, or unknown cluster or member",
             "3:The agent is unreachable, gave no advice or could not reserve"
         })
@@ -60,13 +62,20 @@ final class SafeToRestartCommand implements Callable<Integer> {
     @Option(
             names = "--holder",
             paramLabel = "NAME",
-            description = "Shown to callers that the reservation refuses; default: your user name and process ID")
-    private String holder = System.getProperty("user.name", "unknown") + " (pid "
-            + ProcessHandle.current().pid() + ")";
+            description =
+                    "Identifies you to --release and to refused callers; default: your user name and a random suffix")
+    private String holder = System.getProperty("user.name", "unknown") + "-"
+            + UUID.randomUUID().toString().substring(24);
+
+    @Option(names = "--silence", description = "With --reserve: do not notify of this member's absence meanwhile")
+    private boolean silence;
+
+    @Option(names = "--force", description = "With --release: end the reservation whoever holds it")
+    private boolean force;
 
     @Option(
             names = "--release",
-            description = "End the member's reservation instead of checking. Needs the write token")
+            description = "End the --holder's reservation instead of checking. Needs the write token")
     private boolean release;
 
     @Mixin
@@ -100,6 +109,9 @@ final class SafeToRestartCommand implements Callable<Integer> {
         if (release && (reserve != null || !limit.isZero())) {
             throw CommandFailure.usage("--release cannot be combined with --reserve or --wait");
         }
+        if ((silence && reserve == null) || (force && !release)) {
+            throw CommandFailure.usage("--silence needs --reserve, and --force needs --release");
+        }
         long startNanos = System.nanoTime();
         String reported = "";
         while (true) {
@@ -129,7 +141,7 @@ final class SafeToRestartCommand implements Callable<Integer> {
         AgentAddress.Reply reply = write("DELETE", null);
         JsonNode body = reply.body();
         if (!body.has("released")) {
-            return new Attempt(NO_ADVICE, reply.error(), null);
+            return new Attempt(reply.status() == 409 ? ExitCode.FAILED : NO_ADVICE, reply.error(), null);
         }
         String text = body.path("released").asBoolean()
                 ? "Released the reservation of " + member + "."
@@ -144,9 +156,10 @@ final class SafeToRestartCommand implements Callable<Integer> {
     }
 
     private AgentAddress.Reply write(String method, @Nullable JsonNode body) {
-        String path = clusterPath() + "/reservations/" + AgentAddress.encode(member);
+        String path = clusterPath() + "/reservations/" + AgentAddress.encode(member)
+                + (release && !force ? "?holder=" + AgentAddress.encode(holder) : "");
         AgentAddress.Reply reply = agent.write(method, path, body, token.read(), WRITE_TIMEOUT);
-        if (reply.status() / 100 == 4) {
+        if (reply.status() / 100 == 4 && !(release && reply.status() == 409)) {
             // Waiting does not help with any of these. An older agent rejects the route in one of several ways.
             boolean understood = reply.status() == 400
                     || reply.status() == 409
@@ -173,14 +186,11 @@ final class SafeToRestartCommand implements Callable<Integer> {
     }
 
     private Attempt check() {
+        ObjectNode claim =
+                JsonNodeFactory.instance.objectNode().put("for", reserve).put("holder", holder);
         AgentAddress.Reply reply = reserve == null
                 ? agent.get(clusterPath() + "/safe-to-restart?member=" + AgentAddress.encode(member))
-                : write(
-                        "POST",
-                        JsonNodeFactory.instance
-                                .objectNode()
-                                .put("for", reserve)
-                                .put("holder", holder));
+                : write("POST", silence ? claim.put("silence", true) : claim);
         JsonNode body = reply.body();
         if (reply.status() == 400 || reply.status() == 404) {
             throw CommandFailure.usage(

@@ -93,7 +93,7 @@ public record AgentConfig(
                 || http.enabled() != next.http.enabled()) {
             keys.add("http.listen");
         }
-        if (!Objects.equals(fleet, next.fleet)) {
+        if (!Objects.equals(FleetConfig.fixed(fleet), FleetConfig.fixed(next.fleet))) {
             keys.add("fleet");
         }
         return keys;

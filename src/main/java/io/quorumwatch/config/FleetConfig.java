@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas the number of agents that watch each cluster
  * @param tls mutual TLS for the event bus, or null for plaintext
  * @param insecurePlaintext whether plaintext is allowed on addresses other than loopback
+ * @param size the number of agents, of which a restart reservation needs a majority; 0 to count the peers
  */
 public record FleetConfig(
         String name,
@@ -22,9 +23,21 @@ public record FleetConfig(
         List<ListenAddress> peers,
         int replicas,
         @Nullable Tls tls,
-        boolean insecurePlaintext) {
+        boolean insecurePlaintext,
+        int size) {
 
     public static final int DEFAULT_REPLICAS = 2;
+
+    public FleetConfig(
+            String name,
+            Endpoint membership,
+            Endpoint eventBus,
+            List<ListenAddress> peers,
+            int replicas,
+            @Nullable Tls tls,
+            boolean insecurePlaintext) {
+        this(name, membership, eventBus, peers, replicas, tls, insecurePlaintext, 0);
+    }
 
     /** Validates the TLS requirement, so that it also applies to configurations built in code. */
     public FleetConfig {
@@ -36,6 +49,14 @@ public record FleetConfig(
             throw new IllegalArgumentException(
                     "fleet.tls is required unless all fleet addresses are loopback addresses");
         }
+    }
+
+    /** The settings that a reload cannot change. */
+    static @Nullable FleetConfig fixed(@Nullable FleetConfig of) {
+        return of == null
+                ? null
+                : new FleetConfig(
+                        of.name, of.membership, of.eventBus, of.peers, of.replicas, of.tls, of.insecurePlaintext);
     }
 
     static boolean isLoopback(Endpoint membership, Endpoint eventBus, List<ListenAddress> peers) {

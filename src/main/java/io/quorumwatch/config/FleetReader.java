@@ -34,6 +34,8 @@ final class FleetReader {
         List<ListenAddress> peers = peers(keys.require("peers", PEERS), listen.port());
         Setting replicasKey = keys.find("replicas");
         Long replicas = replicasKey == null ? null : replicasKey.wholeNumber(1, 100);
+        Setting sizeKey = keys.find("size");
+        Long size = sizeKey == null ? null : sizeKey.wholeNumber(1, 1000);
         Setting nameKey = keys.find("name");
         String name = nameKey != null ? Names.one(nameKey) : explicitId ? agentId : defaultName(agentId, listen);
         Setting tlsKey = keys.find("tls");
@@ -52,7 +54,8 @@ final class FleetReader {
             return null;
         }
         int count = replicas == null ? FleetConfig.DEFAULT_REPLICAS : replicas.intValue();
-        return new FleetConfig(name, membership, eventBus, peers, count, tls, waived);
+        return new FleetConfig(
+                name, membership, eventBus, peers, count, tls, waived, size == null ? 0 : size.intValue());
     }
 
     /** Agents that share a host differ only in their port. */

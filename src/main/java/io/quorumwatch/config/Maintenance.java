@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param until when all is to be well again; later than {@code from}
  * @param outage whether the clusters as a whole may fail meanwhile, and not only those members
  * @param reason what is done, for people
+ * @param restart whether it is a reserved restart, which covers less: no sign of an outage, and no other member that falls behind
  */
 public record Maintenance(
         Set<String> clusters,
@@ -23,7 +24,18 @@ public record Maintenance(
         @Nullable Instant from,
         Instant until,
         boolean outage,
-        @Nullable String reason) {
+        @Nullable String reason,
+        boolean restart) {
+
+    public Maintenance(
+            Set<String> clusters,
+            Set<String> members,
+            @Nullable Instant from,
+            Instant until,
+            boolean outage,
+            @Nullable String reason) {
+        this(clusters, members, from, until, outage, reason, false);
+    }
 
     public Maintenance {
         clusters = Collections.unmodifiableSet(new LinkedHashSet<>(clusters));

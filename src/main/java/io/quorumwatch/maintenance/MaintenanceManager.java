@@ -2,7 +2,9 @@ package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import io.quorumwatch.state.ClusterState;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -118,6 +121,11 @@ public final class MaintenanceManager extends VerticleBase {
             fleetClusters.forEach(cluster ->
                     members.put(cluster.name(), cluster.discover() == null ? memberNames(cluster) : Set.of()));
             config.clusters().forEach(cluster -> members.put(cluster.name(), memberNames(cluster)));
+            Map<String, Set<String>> addresses = new HashMap<>();
+            Stream.concat(fleetClusters.stream(), config.clusters().stream())
+                    .forEach(cluster -> addresses.put(cluster.name(), addresses(cluster)));
+            reservations.configure(
+                    addresses, config.fleet() == null ? 0 : config.fleet().size());
             settings = new Settings(windows, Map.copyOf(members), config.http().writeTokenFile());
             return apply();
         });
@@ -125,6 +133,21 @@ public final class MaintenanceManager extends VerticleBase {
 
     private static Set<String> memberNames(ClusterConfig cluster) {
         return cluster.members().stream().map(MemberConfig::name).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** What a renamed cluster still has. The source of discovery comes first, because an agent may not know the members. */
+    private static Set<String> addresses(ClusterConfig cluster) {
+        DiscoverConfig discover = cluster.discover();
+        return Stream.concat(
+                        Stream.ofNullable(discover)
+                                .filter(each ->
+                                        each.dnsName() != null || !each.fileSd().isEmpty())
+                                .map(each -> each.fileSd() + " " + each.dnsName() + " " + each.dnsPort()),
+                        cluster.members().stream()
+                                .flatMap(member -> Stream.ofNullable(member.metrics()))
+                                .map(Object::toString))
+                .map(Urls::fingerprint)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     public Reservations reservations() {
@@ -161,6 +184,10 @@ public final class MaintenanceManager extends VerticleBase {
                     Kind.CONFLICT,
                     "the window is defined in the configuration file",
                     "remove it there and reload the agent"));
+        }
+        if (id.startsWith("restart-")) {
+            return Future.failedFuture(new MaintenanceException(
+                    Kind.CONFLICT, "the window belongs to a reservation", "use safe-to-restart --release"));
         }
         return OnContext.run(
                 context,
@@ -212,7 +239,7 @@ public final class MaintenanceManager extends VerticleBase {
         }
         List<Window> windows = Stream.concat(
                         settings.windows().stream(),
-                        store.set().windows().values().stream()
+                        Stream.concat(store.set().windows().values().stream(), reservations.silences().stream())
                                 .sorted(Comparator.comparing(
                                         window -> window.scope().until())))
                 .toList();

@@ -6,18 +6,18 @@ import java.time.Duration;
 import java.util.List;
 
 /** The body of a request to reserve a restart. */
-public record ReservationRequest(Duration length, String holder) {
+public record ReservationRequest(Duration length, String holder, boolean silence) {
 
     private static final Duration MIN_LENGTH = Duration.ofSeconds(10);
     private static final Duration MAX_LENGTH = Duration.ofHours(24);
 
     /**
-     * Reads the fields {@code for} and {@code holder}.
+     * Reads the fields {@code for}, {@code holder} and {@code silence}.
      *
      * @throws MaintenanceException if the request is invalid
      */
     public static ReservationRequest parse(JsonObject json) {
-        WindowRequest.requireKnown("field", json.fieldNames(), List.of("for", "holder"));
+        WindowRequest.requireKnown("field", json.fieldNames(), List.of("for", "holder", "silence"));
         Duration length = DurationText.parse(String.valueOf(json.getValue("for")));
         if (length == null || length.compareTo(MIN_LENGTH) < 0 || length.compareTo(MAX_LENGTH) > 0) {
             throw WindowRequest.invalidField("for", "a duration from 10s to 24h, such as 5m");
@@ -26,6 +26,9 @@ public record ReservationRequest(Duration length, String holder) {
         if (holder == null) {
             throw WindowRequest.invalidField("holder", "a name that identifies the caller");
         }
-        return new ReservationRequest(length, holder);
+        if (!(json.getValue("silence", false) instanceof Boolean silence)) {
+            throw WindowRequest.invalidField("silence", "true or false");
+        }
+        return new ReservationRequest(length, holder, silence);
     }
 }

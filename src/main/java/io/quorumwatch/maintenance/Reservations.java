@@ -15,18 +15,22 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Restart reservations. They are stored and replicated as windows, in a file and under topics of their own, so they silence nothing.
+ * Restart reservations. They are stored and replicated as windows, in a file and under topics of their own, so they silence only on request.
  *
  * <p>Two reservations that exclude each other are never both granted, even by two agents that each believe they own the cluster. An agent
  * persists its claim, sends it to the others, and grants it only if a majority has stored it and no response contains a rival. Any two
@@ -36,6 +40,7 @@ public final class Reservations {
 
     private static final String NAME = "reservations";
     private static final int MAX_ENTRIES = 10_000;
+    private static final int MAX_ADDRESSES = 8;
     private static final Logger logger = LoggerFactory.getLogger(Reservations.class);
 
     /** Whether the member had a reservation, and the number of other agents that have not confirmed its end. */
@@ -51,6 +56,10 @@ public final class Reservations {
     private final Function<String, @Nullable ClusterState> states;
     private final Updates updates;
     private final AgentClock clock;
+    private final PlannedRestarts planned = new PlannedRestarts();
+    private final AtomicInteger largestFleet = new AtomicInteger();
+    private volatile int configuredSize;
+    private volatile Map<String, Set<String>> addresses = Map.of();
     private volatile @Nullable Context context;
     private @Nullable WindowReplicator replicator;
 
@@ -73,8 +82,23 @@ public final class Reservations {
             if (transport != null) {
                 replicator = new WindowReplicator(owner.owner(), transport, NAME, store::set);
                 replicator.start(this::receive);
+                transport.onMembership(this::countAgents);
+                countAgents(transport.membership());
             }
         });
+    }
+
+    /** Sets the address fingerprints of each cluster, and {@code fleet.size} or 0. */
+    void configure(Map<String, Set<String>> clusters, int fleetSize) {
+        addresses = clusters;
+        configuredSize = fleetSize;
+    }
+
+    /** The windows of the restarts that are silenced. Call it on the manager's context after every update. */
+    List<Window> silences() {
+        Instant now = clock.wall();
+        return planned.update(
+                store.set(), window -> window.toReservation(addresses), each -> isFulfilled(each, now), now);
     }
 
     List<String> problems() {
@@ -90,8 +114,11 @@ public final class Reservations {
      * Returns the claim once it is granted, or else the reservation that excludes it. Fails with a {@link MaintenanceException} if neither
      * is known. May be called from any thread.
      */
-    public Future<Reservation> reserve(Reservation claim) {
-        Window window = Window.of(claim);
+    public Future<Reservation> reserve(Reservation claim, boolean silence) {
+        Set<String> some = addresses.getOrDefault(claim.cluster(), Set.of()).stream()
+                .limit(MAX_ADDRESSES)
+                .collect(Collectors.toSet());
+        Window window = Window.of(claim, silence, some);
         return OnContext.run(
                 Objects.requireNonNull(context),
                 () -> updates.run(() -> persist(window, claim))
@@ -101,15 +128,23 @@ public final class Reservations {
                                 failure -> withdraw(window).compose(withdrawn -> Future.failedFuture(failure))));
     }
 
-    /** Ends the member's reservations. Can be repeated, and called from any thread. */
-    public Future<Released> release(String cluster, String member) {
+    /** Ends the member's reservations, if they are the holder's or that is null. Can be repeated, and called from any thread. */
+    public Future<Released> release(String cluster, String member, @Nullable String holder) {
+        Predicate<Reservation> ofMember =
+                each -> each.cluster().equals(cluster) && each.member().equals(member);
+        Predicate<Reservation> own = each -> holder == null || each.holder().equals(holder);
         return OnContext.run(
                 Objects.requireNonNull(context),
-                () -> end(
-                                "released",
-                                each -> each.cluster().equals(cluster)
-                                        && each.member().equals(member))
-                        .compose(any -> push().map(unconfirmed -> new Released(any, unconfirmed))));
+                () -> end("released", ofMember.and(own)).compose(any -> {
+                    Optional<Reservation> other = longest(clock.wall(), ofMember.and(own.negate()));
+                    if (!any && other.isPresent()) {
+                        throw new MaintenanceException(
+                                Kind.CONFLICT,
+                                "the reservation is held by " + other.get().holder(),
+                                "release it with that --holder, or with --force");
+                    }
+                    return push().map(unconfirmed -> new Released(any, unconfirmed));
+                }));
     }
 
     /** Ends fulfilled reservations, drops expired ones, and retries failed writes. */
@@ -142,12 +177,24 @@ public final class Reservations {
 
     private void requireMajority() {
         Membership fleet = transport == null ? null : transport.membership();
-        if (fleet != null && (fleet.joining() || fleet.agents().size() * 2 <= fleet.expected())) {
+        if (fleet != null && (fleet.joining() || fleet.agents().size() * 2 <= fleetSize())) {
             throw notReserved(
-                    "only " + fleet.agents().size() + " of " + fleet.expected()
+                    "only " + fleet.agents().size() + " of " + fleetSize()
                             + " agents are connected, and it needs a majority",
-                    "restore the fleet; GET /api/v1/fleet lists the agents");
+                    "restore the fleet (GET /api/v1/fleet lists the agents), or set fleet.size if it has shrunk for good");
         }
+    }
+
+    private void countAgents(Membership fleet) {
+        largestFleet.accumulateAndGet(Math.max(fleet.expected(), fleet.agents().size()), Math::max);
+    }
+
+    /** A DNS answer can raise the majority but never lower it, or both sides of a split could have one. */
+    private int fleetSize() {
+        Membership fleet = Objects.requireNonNull(transport).membership();
+        return Math.max(
+                configuredSize > 0 ? configuredSize : largestFleet.get(),
+                Math.max(fleet.expected(), fleet.agents().size()));
     }
 
     /** Every live agent must confirm, because any of them may be the next to give advice. */
@@ -163,7 +210,8 @@ public final class Reservations {
                                 store.merge(WindowCodec.decode(response).set(), clock.wall());
                     }
                     Optional<Reservation> rival = longest(clock.wall(), claim::excludes);
-                    if (rival.isEmpty() && (!sent.failed().isEmpty() || !sent.reachedMajority())) {
+                    if (rival.isEmpty()
+                            && (!sent.failed().isEmpty() || (sent.responses().size() + 1) * 2 <= fleetSize())) {
                         throw notReserved(
                                 (sent.failed().isEmpty()
                                                 ? "a majority of the fleet"
@@ -195,9 +243,11 @@ public final class Reservations {
         return updates.run(() -> {
             WindowSet ended = WindowSet.EMPTY;
             for (Window window : store.set().windows().values()) {
-                if (!window.scope().isOver(clock.wall()) && filter.test(window.toReservation())) {
+                if (!window.scope().isOver(clock.wall()) && filter.test(window.toReservation(addresses))) {
                     ended = ended.end(window);
-                    log(window.toReservation()).addKeyValue("reason", reason).log("restart_reservation_ended");
+                    log(window.toReservation(addresses))
+                            .addKeyValue("reason", reason)
+                            .log("restart_reservation_ended");
                 }
             }
             boolean unused = store.merge(ended, clock.wall());
@@ -221,7 +271,7 @@ public final class Reservations {
     private Optional<Reservation> longest(Instant now, Predicate<Reservation> filter) {
         return store.set().windows().values().stream()
                 .filter(window -> !window.scope().isOver(now))
-                .map(Window::toReservation)
+                .map(window -> window.toReservation(addresses))
                 .filter(reservation -> filter.test(reservation) && !isFulfilled(reservation, now))
                 .max(Comparator.comparing(Reservation::until));
     }

@@ -5,11 +5,14 @@ import io.quorumwatch.health.restart.Reservation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -17,38 +20,49 @@ import org.jspecify.annotations.Nullable;
  * A maintenance window with its identity, or the stored form of a {@link Reservation}. A window is never edited, only ended.
  *
  * @param processStart see {@link Reservation#processStart}
+ * @param addresses fingerprints that identify a reservation's cluster under another name
  */
 public record Window(
         String id,
         Maintenance scope,
         @Nullable String author,
-        @Nullable Double processStart) {
+        @Nullable Double processStart,
+        Set<String> addresses) {
 
     private static final String CONFIGURED = "config-";
 
     Window(String id, Maintenance scope, @Nullable String author) {
-        this(id, scope, author, null);
+        this(id, scope, author, null, Set.of());
     }
 
     static Window create(Maintenance scope, @Nullable String author) {
         return new Window(randomId(), scope, author);
     }
 
-    static Window of(Reservation reservation) {
+    static Window of(Reservation reservation, boolean silence, Set<String> addresses) {
         Maintenance scope = new Maintenance(
                 Set.of(reservation.cluster()),
                 Set.of(reservation.member()),
                 reservation.from(),
                 reservation.until(),
                 false,
-                null);
-        return new Window(randomId(), scope, reservation.holder(), reservation.processStart());
+                null,
+                silence);
+        return new Window(randomId(), scope, reservation.holder(), reservation.processStart(), addresses);
     }
 
-    /** The inverse of {@link #of}. */
-    Reservation toReservation() {
+    /** The inverse of {@link #of}, under the name that its cluster has among these, which are given with their addresses. */
+    Reservation toReservation(Map<String, Set<String>> clusters) {
+        String stored = String.join(",", scope.clusters());
+        Predicate<String> same = name -> !Collections.disjoint(addresses, clusters.getOrDefault(name, Set.of()));
         return new Reservation(
-                String.join(",", scope.clusters()),
+                same.test(stored)
+                        ? stored
+                        : clusters.keySet().stream()
+                                .filter(same)
+                                .sorted()
+                                .findFirst()
+                                .orElse(stored),
                 String.join(",", scope.members()),
                 String.valueOf(author),
                 Objects.requireNonNullElse(scope.from(), Instant.MIN),
@@ -74,9 +88,11 @@ public record Window(
                         json.getInstant("from"),
                         Objects.requireNonNull(json.getInstant("until")),
                         json.getBoolean("outage"),
-                        json.getString("reason")),
+                        json.getString("reason"),
+                        json.getBoolean("silence", false)),
                 json.getString("author"),
-                json.containsKey("process_start") ? Double.valueOf(json.getString("process_start")) : null);
+                json.containsKey("process_start") ? Double.valueOf(json.getString("process_start")) : null,
+                names(json.getJsonArray("addresses", JsonArray.of())));
     }
 
     private static Set<String> names(JsonArray names) {
@@ -98,13 +114,21 @@ public record Window(
                 .put("outage", scope.outage())
                 .put("reason", scope.reason())
                 .put("author", author);
+        if (!addresses.isEmpty()) {
+            json.put("addresses", List.copyOf(addresses));
+        }
+        if (scope.restart()) {
+            json.put("silence", true);
+        }
         // As text, because the checksum needs a value that is encoded again exactly as it was read.
         return processStart == null ? json : json.put("process_start", processStart.toString());
     }
 
     /** The API form of a window that has not expired. */
     public JsonObject describe(Instant now) {
-        return toJson().put("source", isConfigured() ? "config" : "api")
+        JsonObject json = toJson();
+        json.remove("silence");
+        return json.put("source", scope.restart() ? "reservation" : isConfigured() ? "config" : "api")
                 .put("state", scope.hasBegun(now) ? "active" : "scheduled");
     }
 }

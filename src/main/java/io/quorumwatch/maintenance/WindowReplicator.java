@@ -27,12 +27,7 @@ final class WindowReplicator {
      * @param failed the live agents that did not confirm it
      * @param fleetSize the number of agents that there should be, including this one
      */
-    record Sent(List<Buffer> responses, List<String> failed, int fleetSize) {
-
-        boolean reachedMajority() {
-            return (responses.size() + 1) * 2 > fleetSize;
-        }
-    }
+    record Sent(List<Buffer> responses, List<String> failed, int fleetSize) {}
 
     private final String digestTopic;
     private final String windowsTopic;

@@ -61,7 +61,7 @@ final class ReservationRoutes implements RouteSet {
             return Future.succeededFuture(ClusterRoutes.unknownCluster());
         }
         return reservations
-                .release(cluster, member)
+                .release(cluster, member, request.queryParams().get("holder"))
                 .map(result -> Answer.json(
                         200,
                         Map.of(

@@ -102,7 +102,7 @@ final class RestartRoute {
         Instant until = now.plus(wanted.length()).truncatedTo(ChronoUnit.SECONDS);
         Reservation claim = Reservation.of(cluster.state(), member, wanted.holder(), now, until);
         return reservations
-                .reserve(claim)
+                .reserve(claim, wanted.silence())
                 .map(held -> {
                     boolean granted = held.equals(claim);
                     Map<String, Object> json =

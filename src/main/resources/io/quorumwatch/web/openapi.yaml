@@ -285,6 +285,7 @@ paths:
               properties:
                 for: {type: string, description: A duration from 10s to 24h.}
                 holder: {type: string, maxLength: 200, description: A name that identifies the caller.}
+                silence: {type: boolean, default: false, description: Whether the member's absence is planned and not notified.}
       responses:
         "200":
           description: The restart is refused, and nothing was reserved.
@@ -307,9 +308,10 @@ paths:
     delete:
       tags: [clusters]
       summary: End the reservation of a member
-      description: Ends it whoever holds it. Can be repeated.
+      description: Can be repeated.
       security: [{writeToken: []}]
       parameters:
+        - {name: holder, in: query, schema: {type: string}, description: "Refuses with 409 if another holds it. Without it, the release is forced."}
         - {$ref: "#/components/parameters/cluster"}
         - {name: member, in: path, required: true, schema: {type: string}}
       responses:
@@ -328,6 +330,7 @@ paths:
         "401": {$ref: "#/components/responses/Refusal"}
         "403": {$ref: "#/components/responses/Refusal"}
         "404": {$ref: "#/components/responses/Refusal"}
+        "409": {$ref: "#/components/responses/Refusal"}
         "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/history:
     get:
@@ -721,7 +724,7 @@ components:
       required: [id, source, state, clusters, members, from, until, outage, reason, author]
       properties:
         id: {type: string}
-        source: {enum: [api, config]}
+        source: {enum: [api, config, reservation]}
         state: {enum: [active, scheduled]}
         clusters: {type: array, items: {type: string}, description: Empty means all.}
         members: {type: array, items: {type: string}, description: Empty means all.}

@@ -61,6 +61,15 @@ class FleetReaderTest {
     }
 
     @Test
+    void aReloadCanChangeTheSize() throws Exception {
+        AgentConfig three = parse("fleet: {listen: localhost, peers: localhost, size: 3}");
+        AgentConfig five = parse("fleet: {listen: localhost, peers: localhost, size: 5}");
+
+        assertThat(five.fleet().size()).isEqualTo(5);
+        assertThat(three.needingRestart(five)).isEmpty();
+    }
+
+    @Test
     void anEmptySectionIsNoFleet() throws Exception {
         assertThat(parse("fleet:\n#  listen: localhost").fleet()).isNull();
     }

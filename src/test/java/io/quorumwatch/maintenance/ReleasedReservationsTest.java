@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ReleasedReservationsTest {
@@ -16,7 +17,7 @@ class ReleasedReservationsTest {
 
         assertThat(stored.damaged()).isFalse();
         assertThat(stored.set().windows().values())
-                .extracting(Window::toReservation)
+                .extracting(window -> window.toReservation(Map.of()))
                 .singleElement()
                 .extracting("cluster", "member", "holder", "until")
                 .containsExactly("lab", "m1", "job-a", Instant.parse("2026-12-26T11:48:40Z"));

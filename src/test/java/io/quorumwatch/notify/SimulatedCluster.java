@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
@@ -15,6 +16,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster whose faults are set by a test, with the real incident lifecycle on top of modelled verdicts. */
@@ -40,6 +43,14 @@ final class SimulatedCluster {
     boolean warning;
     boolean breach;
     boolean window;
+
+    /** The window of a reserved restart. */
+    @Nullable
+    Maintenance reserved;
+
+    /** Whether each of these conditions of a member fires. */
+    final Map<Topic, Boolean> memberFaults = new TreeMap<>();
+
     IncidentLifecycle lifecycle;
 
     private final WatchPlan plan;
@@ -70,11 +81,13 @@ final class SimulatedCluster {
         report(Condition.LEADER_ABSENT, state(outage == Outage.LEADER_ABSENT), Severity.WARNING, now);
         report(Condition.QUORUM_MARGIN, state(warning), Severity.WARNING, now);
         report(Condition.ESCALATION, state(breach), Severity.PAGE, now);
+        memberFaults.forEach((topic, firing) ->
+                report(Condition.ofKey(topic.condition()), topic.subject(), state(firing), Severity.WARNING, now));
         lifecycle.accept(outage == Outage.NONE ? Readiness.READY : Readiness.notReady(name + "/leader", "stale"));
         lifecycle.useWindows(
                 window
                         ? List.of(new Maintenance(Set.of(name), Set.of(), null, now.plusSeconds(3600), true, null))
-                        : List.of());
+                        : Stream.ofNullable(reserved).toList());
         return lifecycle.isUrgent() || lifecycle.isDue(now) ? lifecycle.evaluate(now) : null;
     }
 
@@ -83,8 +96,23 @@ final class SimulatedCluster {
     }
 
     private void report(Condition condition, VerdictState state, Severity severity, Instant now) {
+        report(condition, null, state, severity, now);
+    }
+
+    private void report(
+            Condition condition, @Nullable String member, VerdictState state, Severity severity, Instant now) {
         String reason = state == VerdictState.UNKNOWN ? UnknownReason.NO_SIGNAL.word() : condition.key();
         lifecycle.accept(new Verdict(
-                name, condition.concern(), condition.key(), null, state, state, severity, now, now, reason, Map.of()));
+                name,
+                condition.concern(),
+                condition.key(),
+                member,
+                state,
+                state,
+                severity,
+                now,
+                now,
+                reason,
+                Map.of()));
     }
 }

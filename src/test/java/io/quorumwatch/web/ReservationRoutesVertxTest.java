@@ -7,7 +7,7 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.cli.CliHarness;
-import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
@@ -48,6 +48,7 @@ class ReservationRoutesVertxTest {
     private final SetClock clock = new SetClock(Site.START);
     private final Map<String, Site> sites = new ConcurrentHashMap<>();
     private final Map<String, MaintenanceManager> managers = new HashMap<>();
+    private final Map<String, String> names = new HashMap<>();
     private volatile String owner = "a";
     private volatile ClusterSnapshot snapshot;
 
@@ -127,7 +128,7 @@ class ReservationRoutesVertxTest {
                         "cluster-" + round, "m-" + agent, agent, Site.START, Site.START.plusSeconds(60), null);
                 claims.add(managers.get(agent)
                         .reservations()
-                        .reserve(claim)
+                        .reserve(claim, false)
                         .map(claim::equals)
                         .otherwise(false));
                 if (random.nextBoolean()) {
@@ -150,10 +151,94 @@ class ReservationRoutesVertxTest {
         assertThat(managers.get("b").reservations().active("acme", Site.START.plusSeconds(301)))
                 .isEmpty();
 
-        assertThat(write("c", "server-2", "--release").outLines())
+        assertThat(write("c", "server-2", "--release", "--holder=alice").outLines())
                 .containsExactly("Released the reservation of server-2.");
         assertThat(write("c", "server-2", "--release").outLines()).containsExactly("server-2 has no reservation.");
         assertThat(cli("a", "server-3").code()).isZero();
+    }
+
+    @Test
+    void twoCallersWithOneUserNameAndProcessIdAreDifferentHolders() {
+        assertThat(write("a", "server-2", "--reserve=5m").code()).isZero();
+
+        assertThat(write("a", "server-2", "--reserve=5m").code()).isOne();
+    }
+
+    @Test
+    void onlyTheHolderReleasesUnlessItIsForced() {
+        assertThat(reserve("a", "server-2", "job a&b").code()).isZero();
+        assertThat(List.of(write("c", "server-2", "--release", "--holder=job-b"), write("c", "server-2", "--release")))
+                .allSatisfy(refused -> {
+                    assertThat(refused.code()).isOne();
+                    assertThat(refused.err()).contains("held by job a&b", "--force");
+                });
+        assertThat(reserve("a", "server-3", "job-c").code()).isOne();
+
+        assertThat(write("c", "server-2", "--release", "--holder=job a&b").code())
+                .isZero();
+        assertThat(reserve("a", "server-3", "job-c").code()).isZero();
+        assertThat(write("c", "server-3", "--release", "--force").code()).isZero();
+        assertNothingReserved();
+    }
+
+    @Test
+    void followsARenameThroughAReloadAndThroughARestart() throws Exception {
+        assertThat(reserve("a", "server-2", "alice").code()).isZero();
+
+        configure("a", "store", 0);
+        sites.get("b").close();
+        names.put("b", "store");
+        start("b");
+
+        for (String agent : List.of("a", "b")) {
+            Reservation rival =
+                    new Reservation("store", "server-3", "bob", Site.START, Site.START.plusSeconds(60), null);
+            assertThat(await(managers.get(agent).reservations().reserve(rival, false))
+                            .holder())
+                    .isEqualTo("alice");
+        }
+        assertThat(await(managers.get("a").reservations().release("store", "server-2", "alice"))
+                        .any())
+                .isTrue();
+        assertThat(managers.get("c").reservations().active("acme", Site.START)).isEmpty();
+    }
+
+    @Test
+    void theMajorityDoesNotShrinkWithDns() {
+        network.split(Set.of("a"));
+        network.resolveOnly(Set.of("a"));
+
+        assertThat(reserve("a", "server-2", "alice").err()).contains("only 1 of 3 agents", "fleet.size");
+    }
+
+    @Test
+    void theMajorityIsThatOfTheConfiguredSize() throws Exception {
+        configure("a", "acme", 7);
+
+        assertThat(reserve("a", "server-2", "alice").err()).contains("only 3 of 7 agents");
+    }
+
+    @Test
+    void everyAgentListsASilencedRestartAlsoAfterItsOwnRestart() throws Exception {
+        assertThat(reserve("c", "server-2", "alice").code()).isZero();
+        assertThat(managers.get("a").schedule().windows()).isEmpty();
+
+        assertThat(write("c", "server-2", "--reserve=5m", "--holder=alice", "--silence")
+                        .code())
+                .isZero();
+        sites.get("b").close();
+        start("b");
+
+        for (String agent : AGENTS) {
+            assertThat(CliHarness.ofProgram()
+                            .run(
+                                    "maintenance",
+                                    "list",
+                                    "--url=127.0.0.1:" + sites.get(agent).port())
+                            .out())
+                    .contains("acme (server-2)  active until 2026-05-01T12:05:00Z  by alice  \"planned restart\"");
+        }
+        assertThat(write("c", "server-2", "--silence").code()).isEqualTo(2);
     }
 
     @Test
@@ -246,11 +331,22 @@ class ReservationRoutesVertxTest {
                 LogIntake.NONE,
                 manager);
         await(site.vertx.deployVerticle(manager));
-        AgentConfig config = TestClusters.loadAll(Path.of("conf/quorumwatch.yaml"));
-        await(manager.configure(config.withHttp(config.http().withWriteTokenFile(directory.resolve("token")))));
         managers.put(agent, manager);
+        configure(agent, names.getOrDefault(agent, "acme"), 0);
         sites.put(agent, site);
         show();
+    }
+
+    private void configure(String agent, String cluster, int fleetSize) throws Exception {
+        names.put(agent, cluster);
+        String yaml =
+                "http: {write-token-file: token}\nclusters: [{name: %s, profile: etcd, members: [{name: server-2, metrics: 'http://m2:2379'}]}]\n"
+                                .formatted(cluster)
+                        + (fleetSize == 0
+                                ? ""
+                                : "fleet: {listen: localhost, peers: localhost, size: " + fleetSize + "}");
+        await(managers.get(agent)
+                .configure(ConfigLoader.parse(yaml, directory.resolve("agent.yaml"), TestClusters.VOCABULARY)));
     }
 
     private FleetView view(String self) {

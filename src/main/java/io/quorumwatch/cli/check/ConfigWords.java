@@ -128,6 +128,8 @@ final class ConfigWords {
                         value(fleet.peers()),
                         "replicas",
                         value(fleet.replicas()),
+                        "size",
+                        fleet.size() == 0 ? "from peers" : value(fleet.size()),
                         "tls",
                         fleet.tls() == null ? "off" : "mutual"));
     }

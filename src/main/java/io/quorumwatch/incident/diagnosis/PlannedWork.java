@@ -3,6 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.config.Maintenance;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The work that is declared on one cluster at one time, and which of its troubles are part of that. Whoever works on members is expected to
@@ -61,6 +63,9 @@ public final class PlannedWork {
         }
         boolean ofEverybody = work.members().isEmpty();
         boolean ofAnother = verdict.subject() != null && !ofEverybody && !names(verdict.subject(), work.members());
+        if (work.restart() && exceedsRestart(verdict, ofAnother)) {
+            return Truth.FALSE;
+        }
         if (verdict.subject() != null && !ofAnother) {
             return Truth.TRUE;
         }
@@ -70,6 +75,19 @@ public final class PlannedWork {
         }
         Condition condition = Condition.ofKey(verdict.condition());
         return ofEverybody || condition == null ? Truth.FALSE : isOfThoseAlone(condition, verdict, work.members());
+    }
+
+    /** An approved restart leaves the cluster and its other members serving. Blindness to the member alone is no outage. */
+    private boolean exceedsRestart(Verdict verdict, boolean ofAnother) {
+        return (file.plan().availability(verdict.condition()) == Availability.NOT_READY
+                        && !Condition.WATCHER_BLIND.isOf(verdict))
+                || (ofAnother
+                        && (String.valueOf(verdict.subject()).contains("->")
+                                || Stream.of(
+                                                Condition.MEMBER_LAGGING,
+                                                Condition.CATCH_UP_STUCK,
+                                                Condition.MEMBER_NOT_SERVING)
+                                        .anyMatch(each -> each.isOf(verdict))));
     }
 
     /** Whether a maintenance window can cover the condition: it is for the on-call audience and does not put data at risk. */

@@ -49,6 +49,6 @@ const row = (entry, writable, now) => [
   entry.from ? time(entry.from, now) : '–',
   time(entry.until, now),
   html`${entry.reason ?? '–'}<small class="line">${entry.author}</small>`,
-  html`${entry.source === 'api' ? 'API' : 'Configuration'}<small class="line">${entry.id}</small>`,
-  entry.source === 'api' ? endButton(entry, scope(entry, 3), writable) : html`<small>Remove it from the file</small>`,
+  html`${{ api: 'API', config: 'Configuration', reservation: 'Reservation' }[entry.source]}<small class="line">${entry.id}</small>`,
+  entry.source === 'api' ? endButton(entry, scope(entry, 3), writable) : html`<small>${entry.source === 'config' ? 'Remove it from the file' : 'Ends with the restart'}</small>`,
 ];

@@ -57,9 +57,9 @@ export function memberTable(cluster, now) {
 /** @param {Cluster} cluster @param {Member} member @param {number} now */
 function stateCell(cluster, member, now) {
   const { name, failure, error, last_seen_at: seen } = member;
-  const silenced = cluster.maintenance.some(({ state, members }) => state === 'active' && (!members.length || members.includes(name)));
+  const silenced = cluster.maintenance.find(({ state, members }) => state === 'active' && (!members.length || members.includes(name)));
   const lastSeen = seen ? `last seen ${duration(now - Date.parse(seen))} ago` : 'never reached';
-  return html`${badge(...memberStatus(cluster, member))} ${silenced ? badge('info', 'Maintenance') : nothing}
+  return html`${badge(...memberStatus(cluster, member))} ${silenced ? badge('info', silenced.source === 'reservation' ? 'Planned restart' : 'Maintenance') : nothing}
     ${failure ? html`<small class="line">${label(failure)}${error && ` (${error})`}, ${lastSeen}</small>` : nothing}`;
 }
 

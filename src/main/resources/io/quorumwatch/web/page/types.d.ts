@@ -4,7 +4,7 @@ export type Tone = 'good' | 'warning' | 'bad' | 'unknown' | 'info';
 
 export interface MaintenanceWindow {
   id: string;
-  source: 'api' | 'config';
+  source: 'api' | 'config' | 'reservation';
   state: 'active' | 'scheduled';
   clusters: string[];
   members: string[];

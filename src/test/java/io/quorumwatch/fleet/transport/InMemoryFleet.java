@@ -42,6 +42,12 @@ public final class InMemoryFleet {
         announce();
     }
 
+    /** Makes the peers resolve to these agents only, as an incomplete DNS answer does. */
+    public void resolveOnly(Set<String> agents) {
+        known.retainAll(agents);
+        announce();
+    }
+
     public void heal() {
         split(Set.of());
     }

@@ -63,6 +63,7 @@ class HelmChartIT {
     void aFleetFindsItsPeersAndSecrets() throws Exception {
         String manifests = tools.template("fleet");
         FleetConfig fleet = Objects.requireNonNull(load(manifests).fleet());
+        assertThat(fleet.size()).isEqualTo(3);
         JsonNode agents = KubeTools.find(manifests, "StatefulSet").path("spec");
         JsonNode ingress = KubeTools.find(manifests, "NetworkPolicy").at("/spec/ingress/1");
 
