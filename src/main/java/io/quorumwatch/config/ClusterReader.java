@@ -82,7 +82,8 @@ final class ClusterReader {
         Setting memberList = section.find("members");
         List<Setting> items = memberList == null ? List.of() : memberList.items();
         List<MemberConfig> members = new MemberReader(terms, pages.path(), files).readAll(items, access);
-        DiscoverConfig discover = new DiscoverReader(files).read(section.find("discover"), access);
+        boolean lists = profile == null || vocabulary.listsMembers(profile, options.probeEvery() != null);
+        DiscoverConfig discover = new DiscoverReader(files).read(section.find("discover"), access, lists);
         boolean discovers = discover != null && (!discover.fileSd().isEmpty() || discover.dnsName() != null);
         if (items.isEmpty() && !discovers && (memberList == null || memberList.isNothing() || memberList.isList())) {
             section.missing("members", "at least one member, or discover with file-sd or dns");
@@ -109,7 +110,7 @@ final class ClusterReader {
                 parameters,
                 thresholds,
                 members,
-                discovers ? discover : null,
+                discovers || (discover != null && discover.memberList() != null) ? discover : null,
                 options,
                 vocabulary.userProfile(profile));
     }

@@ -18,6 +18,11 @@ public interface ConfigVocabulary {
     /** The roles whose members vote. Only called with a name of {@link #profiles()}. */
     Set<String> voters(String profile);
 
+    /** Whether the profile reads the cluster's own member list, with or without probes. */
+    default boolean listsMembers(String profile, boolean probed) {
+        return false;
+    }
+
     /** The keys of the conditions, allowed under {@code thresholds} with holds. */
     Set<String> conditions();
 

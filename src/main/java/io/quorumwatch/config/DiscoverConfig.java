@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param dnsPort the port of the members, needed for {@code A} and {@code AAAA}
  * @param access how to get at what is found: the cluster's own credentials and TLS
  * @param ignoreRoleLabel whether every discovered member has the default role
+ * @param memberList the hosts of the cluster's own member list that are watched; null if the list adds no members
  */
 public record DiscoverConfig(
         List<String> fileSd,
@@ -22,10 +23,23 @@ public record DiscoverConfig(
         String dnsType,
         int dnsPort,
         MemberConfig.Access access,
-        boolean ignoreRoleLabel) {
+        boolean ignoreRoleLabel,
+        @Nullable AllowedHosts memberList) {
 
     public DiscoverConfig {
         fileSd = List.copyOf(fileSd);
+    }
+
+    /** Creates settings that do not follow the member list. */
+    public DiscoverConfig(
+            List<String> fileSd,
+            Path directory,
+            @Nullable String dnsName,
+            String dnsType,
+            int dnsPort,
+            MemberConfig.Access access,
+            boolean ignoreRoleLabel) {
+        this(fileSd, directory, dnsName, dnsType, dnsPort, access, ignoreRoleLabel, null);
     }
 
     /** Creates settings that honour the {@code role} label. */

@@ -15,6 +15,9 @@ final class DiscoverReader {
     private static final String NAME_ALLOWED = "a DNS name";
     private static final Pattern DNS_NAME = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
 
+    private static final String HOST_ALLOWED =
+            "an IP address, a range such as 10.0.0.0/24, a host name or \"*.DOMAIN\"";
+
     private final FilePaths files;
 
     DiscoverReader(FilePaths files) {
@@ -22,7 +25,7 @@ final class DiscoverReader {
     }
 
     @Nullable
-    DiscoverConfig read(@Nullable Setting setting, Access access) {
+    DiscoverConfig read(@Nullable Setting setting, Access access, boolean listsMembers) {
         if (setting == null || setting.isNothing()) {
             return null;
         }
@@ -38,9 +41,10 @@ final class DiscoverReader {
         }
         Setting dns = section.find("dns");
         boolean ignoreRole = section.flag("ignore-role-label", false);
+        AllowedHosts allowed = allowedHosts(section.find("member-list"), listsMembers);
         section.close();
         if (dns == null) {
-            return new DiscoverConfig(patterns, files.directory(), null, "SRV", 0, access, ignoreRole);
+            return new DiscoverConfig(patterns, files.directory(), null, "SRV", 0, access, ignoreRole, allowed);
         }
         Section keys = dns.section();
         Setting name = keys.require("name", NAME_ALLOWED);
@@ -62,7 +66,37 @@ final class DiscoverReader {
                 typeWord == null ? "SRV" : typeWord,
                 number == null ? 0 : number.intValue(),
                 access,
-                ignoreRole);
+                ignoreRole,
+                allowed);
+    }
+
+    private static @Nullable AllowedHosts allowedHosts(@Nullable Setting memberList, boolean listsMembers) {
+        if (memberList == null) {
+            return null;
+        }
+        if (!listsMembers) {
+            memberList.refuse(
+                    "member-list is set, but this cluster's member list is not read",
+                    "a profile that has one (etcd also needs probe-every), or file-sd or dns",
+                    null);
+        }
+        Section keys = memberList.section("{allow: [10.0.0.0/24]}");
+        Setting allow = keys.find("allow");
+        if (allow == null
+                || ((allow.isList() || allow.isNothing()) && allow.items().isEmpty())) {
+            keys.missing("allow", "a list of the hosts that may be contacted, each " + HOST_ALLOWED);
+        }
+        List<String> patterns = new ArrayList<>();
+        for (Setting item : allow == null ? List.<Setting>of() : allow.items()) {
+            String text = item.text(HOST_ALLOWED);
+            if (text != null && AllowedHosts.isValid(text)) {
+                patterns.add(text);
+            } else if (text != null) {
+                item.refuse(HOST_ALLOWED);
+            }
+        }
+        keys.close();
+        return new AllowedHosts(patterns);
     }
 
     private static @Nullable String dnsName(@Nullable Setting setting) {

@@ -1,6 +1,9 @@
 package io.quorumwatch.config;
 
 import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -53,6 +56,21 @@ public final class UrlHost {
                 .collect(Collectors.joining("&"));
         boolean hasQuery = parts.length > 1 || url.getRawQuery() != null;
         return URI.create(url.getScheme() + "://" + url.getRawAuthority() + parts[0] + (hasQuery ? '?' + query : ""));
+    }
+
+    /** Reduces foreign text to the scheme, host and port of an HTTP or HTTPS URL. */
+    public static Optional<URI> origin(String text) {
+        try {
+            URI url = new URI(text);
+            String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
+            String host = host(url);
+            int port = port(url);
+            return host == null || port == 0 || port > 65_535 || !scheme.matches("https?")
+                    ? Optional.empty()
+                    : Optional.of(new URI(scheme + "://" + host + (port < 0 ? "" : ":" + port)));
+        } catch (URISyntaxException invalid) {
+            return Optional.empty();
+        }
     }
 
     private static @Nullable String part(URI url, String group) {

@@ -56,6 +56,12 @@ public final class ProfileVocabulary implements ConfigVocabulary {
     }
 
     @Override
+    public boolean listsMembers(String name, boolean probed) {
+        Profile profile = profiles.profile(name);
+        return MemberLists.hasTable(profile) || (probed && "etcd".equals(profile.deriver()));
+    }
+
+    @Override
     public ProfileKeys keys(String profile) {
         return profiles.profile(profile).catalogue().parsed(ProfileKeys.class, ProfileVocabulary::keysOf);
     }

@@ -12,12 +12,12 @@ import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.FleetTransports;
 import io.quorumwatch.fleet.transport.SubscriberEndpoint;
 import io.quorumwatch.metrics.DetailCollector;
+import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.DiscoveryFailure;
 import io.quorumwatch.source.discovery.DiscoveryListener;
 import io.quorumwatch.source.discovery.DiscoverySettings;
 import io.quorumwatch.source.discovery.MemberDiscovery;
-import io.quorumwatch.source.discovery.MemberTerms;
 import io.quorumwatch.source.logs.LogTally;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
@@ -106,15 +106,20 @@ public final class AgentRuntime {
         watchers = new Watchers(clock);
         outputs = new Outputs(config, plans, registry, watchers.self(), transport, clock);
         selfMonitor = new SelfMonitor(clock, this::logs, outputs.health(), outputs.metrics());
-        sources =
-                new Sources(profiles, config.agent().journalDirectory(), () -> vertx().eventBus(), selfMonitor, clock);
-        outputs.metrics().include(new DetailCollector(sources.details()));
-        active = new ActiveConfig(config, plans, outputs, watchers, sources, selfMonitor);
         discovery = new MemberDiscovery(
-                cluster -> MemberTerms.of(profiles.profile(cluster).terms()),
+                cluster -> MemberLists.terms(profiles, cluster),
                 new DiscoveryResults(),
                 DiscoverySettings.usual(),
+                clock,
+                config.agent().journalDirectory());
+        sources = new Sources(
+                profiles,
+                config.agent().journalDirectory(),
+                () -> vertx().eventBus(),
+                discovery.observing(selfMonitor),
                 clock);
+        outputs.metrics().include(new DetailCollector(sources.details()));
+        active = new ActiveConfig(config, plans, outputs, watchers, sources, selfMonitor);
         fleet = transport == null
                 ? null
                 : new FleetAssembly(transport, profiles, outputs, sources, active, discovery, clock);

@@ -81,6 +81,9 @@ final class ConfigWords {
         }
         List<String> sources = new ArrayList<>();
         discover.fileSd().forEach(pattern -> sources.add("file-sd " + pattern));
+        if (discover.memberList() != null) {
+            sources.add("member-list " + String.join(" ", discover.memberList().patterns()));
+        }
         if (discover.dnsName() != null) {
             String port = discover.dnsPort() == 0 ? "" : " port " + discover.dnsPort();
             sources.add("dns " + discover.dnsType() + ' ' + discover.dnsName() + port);

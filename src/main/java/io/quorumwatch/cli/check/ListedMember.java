@@ -6,11 +6,8 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Names;
 import io.quorumwatch.config.UrlHost;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 
 /**
  * An entry of a cluster's own member list.
@@ -38,7 +35,7 @@ record ListedMember(Peer peer, List<URI> urls) {
                 .map(peer -> new ListedMember(
                         peer,
                         source.urls().getOrDefault(peer.id(), List.of()).stream()
-                                .flatMap(url -> origin(url).stream())
+                                .flatMap(url -> UrlHost.origin(url).stream())
                                 .distinct()
                                 .limit(MAX_URLS)
                                 .toList()))
@@ -58,25 +55,11 @@ record ListedMember(Peer peer, List<URI> urls) {
     }
 
     static boolean sameOrigin(URI advertised, URI other) {
-        return origin(advertised.toString()).equals(origin(other.toString()));
+        return UrlHost.origin(advertised.toString()).equals(UrlHost.origin(other.toString()));
     }
 
     /** Its name, or its id if the name is missing or unfit for output. */
     String label() {
         return Names.isName(peer.name()) ? peer.name() : peer.id();
-    }
-
-    private static Optional<URI> origin(String text) {
-        try {
-            URI url = new URI(text);
-            String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
-            String host = UrlHost.host(url);
-            int port = UrlHost.port(url);
-            return host == null || port == 0 || port > 65_535 || !scheme.matches("https?")
-                    ? Optional.empty()
-                    : Optional.of(new URI(scheme + "://" + host + (port < 0 ? "" : ":" + port)));
-        } catch (URISyntaxException invalid) {
-            return Optional.empty();
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.cli.check;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.profile.PeerUrls;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.PeerRows;
 import io.quorumwatch.source.scrape.Look;

@@ -60,6 +60,11 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
             if (!listed) {
                 header.append("# Make sure that every " + profile + " member is listed.\n");
             }
+            if (vocabulary.listsMembers(profile, true)) {
+                header.append(
+                        "# To follow " + profile + "'s membership changes, add to its cluster, with your own hosts:\n"
+                                + "#   discover: {member-list: {allow: [10.0.0.0/24, \"*.example.internal\"]}}\n");
+            }
             if (!listed && terms.roles().size() > 1) {
                 header.append("# Check the role of each " + profile + " member: "
                         + String.join(", ", new TreeSet<>(terms.roles())) + " (default: " + terms.defaultRole()

@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ final class ClusterSources {
     /** Files on a network may hang. What is known stays, and nothing else is begun meanwhile. */
     private static final Duration FILES_WITHIN = Duration.ofSeconds(10);
 
+    private static final Duration DNS_WHILE_INCOMPLETE = Duration.ofSeconds(2);
+
+    private final Roster roster = new Roster();
     private final DiscoverConfig config;
     private final TargetReader targets;
     private final DiscoverySettings settings;
@@ -34,6 +38,8 @@ final class ClusterSources {
     private @Nullable Found files;
     private @Nullable Found dns;
     private boolean stopped;
+    private boolean restored;
+    private long ticksUntilDns;
 
     /**
      * @param disk where files are read
@@ -57,7 +63,14 @@ final class ClusterSources {
         Timers timers = Timers.of(vertx);
         fileSource = FileSource.of(config, terms, listings);
         fileLoop = new PollLoop(timers, clock, settings.filesEvery(), tick -> pollFiles());
-        dnsLoop = new PollLoop(timers, clock, settings.dnsEvery(), tick -> askDns());
+        Duration step = Collections.min(List.of(settings.dnsEvery(), DNS_WHILE_INCOMPLETE));
+        dnsLoop = new PollLoop(timers, clock, step, tick -> {
+            if (--ticksUntilDns > 0 && !roster.isIncomplete()) {
+                return Future.succeededFuture();
+            }
+            ticksUntilDns = settings.dnsEvery().dividedBy(step);
+            return askDns();
+        });
         filesLate = new Alarm(timers, clock, this::filesAreLate);
     }
 
@@ -74,6 +87,18 @@ final class ClusterSources {
         }
     }
 
+    Roster roster() {
+        return roster;
+    }
+
+    void restore(Roster.State state) {
+        roster.restore(state, config.access());
+        restored = true;
+        if (!stopped) {
+            changed.run();
+        }
+    }
+
     void stop() {
         stopped = true;
         fileLoop.stop();
@@ -86,7 +111,7 @@ final class ClusterSources {
 
     /** Whether every source has been asked once, whatever it said. */
     boolean asked() {
-        return files != null && dns != null;
+        return restored && files != null && dns != null;
     }
 
     /** What the sources say now; nothing of those that have not answered yet. */

@@ -33,5 +33,7 @@ public enum DiscoveryFailure implements Word {
     /** The name server knows no record of the name. */
     NO_RECORDS,
     /** A file that is configured without a wildcard does not exist. */
-    NOT_FOUND
+    NOT_FOUND,
+    /** The member list has a member without a URL that {@code allow} covers. */
+    NOT_ALLOWED
 }

@@ -1,8 +1,11 @@
 package io.quorumwatch.source.discovery;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.ScrapeObserver;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
@@ -11,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +52,8 @@ public final class MemberDiscovery extends VerticleBase {
     private final DiscoveryListener listener;
     private final DiscoverySettings settings;
     private final AgentClock clock;
-    private final Map<String, Watched> clusters = new HashMap<>();
+    private final Map<String, Watched> clusters = new ConcurrentHashMap<>();
+    private final RosterStore rosters;
     private final ProblemLedger problems = new ProblemLedger();
     private @Nullable WorkerExecutor disk;
     private @Nullable Alarm patience;
@@ -73,6 +79,17 @@ public final class MemberDiscovery extends VerticleBase {
             DiscoveryListener listener,
             DiscoverySettings settings,
             AgentClock clock) {
+        this(terms, listener, settings, clock, null);
+    }
+
+    /** @param journal the directory that keeps rosters across restarts; null for none */
+    public MemberDiscovery(
+            Function<ClusterConfig, MemberTerms> terms,
+            DiscoveryListener listener,
+            DiscoverySettings settings,
+            AgentClock clock,
+            @Nullable Path journal) {
+        rosters = new RosterStore(journal);
         this.terms = terms;
         this.listener = listener;
         this.settings = settings;
@@ -139,6 +156,35 @@ public final class MemberDiscovery extends VerticleBase {
         });
     }
 
+    /** Returns an observer that also passes every scrape to its cluster's roster. */
+    public ScrapeObserver observing(ScrapeObserver next) {
+        return new ScrapeObserver() {
+            @Override
+            public void looked(Look scrape, long bytes, Duration took) {
+                next.looked(scrape, bytes, took);
+            }
+
+            @Override
+            public Duration backlog() {
+                return next.backlog();
+            }
+
+            @Override
+            public void read(Look scrape, MemberReading reading) {
+                String name = scrape.watched();
+                Watched watched = clusters.get(name);
+                if (watched != null
+                        && watched.sources()
+                                .roster()
+                                .accept(
+                                        scrape.member(),
+                                        watched.terms().reports().apply(scrape, reading))) {
+                    context.runOnContext(unused -> sourcesChanged(name));
+                }
+            }
+        };
+    }
+
     /** What stands in the way at present, by cluster. */
     public Future<Map<String, List<DiscoveryProblem>>> problems() {
         return OnContext.run(context, () -> Future.succeededFuture(problems.standingByCluster()));
@@ -151,7 +197,8 @@ public final class MemberDiscovery extends VerticleBase {
         Watched before = clusters.get(name);
         if (before != null
                 && config.equals(before.cluster().discover())
-                && before.terms().equals(memberTerms)) {
+                && before.terms().readsTargetsAs(memberTerms)
+                && RosterStore.key(cluster).equals(RosterStore.key(before.cluster()))) {
             clusters.put(name, new Watched(cluster, memberTerms, before.sources()));
             return !cluster.equals(before.cluster());
         }
@@ -167,9 +214,8 @@ public final class MemberDiscovery extends VerticleBase {
                 () -> sourcesChanged(name));
         clusters.put(name, new Watched(cluster, memberTerms, sources));
         sources.start();
-        if (!sources.asked()) {
-            unanswered.add(name);
-        }
+        unanswered.add(name);
+        context.executeBlocking(() -> rosters.load(RosterStore.key(cluster))).onSuccess(sources::restore);
         return true;
     }
 
@@ -196,9 +242,11 @@ public final class MemberDiscovery extends VerticleBase {
     }
 
     private void sourcesChanged(String cluster) {
-        if (Objects.requireNonNull(clusters.get(cluster)).sources().asked()
-                && unanswered.remove(cluster)
-                && first != null) {
+        Watched watched = clusters.get(cluster);
+        if (watched == null) {
+            return;
+        }
+        if (watched.sources().asked() && unanswered.remove(cluster) && first != null) {
             // A large fleet takes a while to read, so the timeout applies to a lack of progress.
             Objects.requireNonNull(patience).setIn(settings.firstWithin());
         }
@@ -223,8 +271,11 @@ public final class MemberDiscovery extends VerticleBase {
         boolean differs = false;
         for (String name : changed) {
             Watched watched = Objects.requireNonNull(clusters.get(name));
-            Found all = MemberMerge.of(
-                    watched.cluster().members(), watched.sources().found());
+            Roster roster = watched.sources().roster();
+            Found all = roster.resolve(
+                    watched.cluster(), watched.terms(), watched.sources().found());
+            Roster.State state = roster.state();
+            var unused = context.executeBlocking(() -> rosters.save(RosterStore.key(watched.cluster()), state));
             tell(name, problems.now(name, all.problems()));
             ClusterConfig next = watched.cluster().withMembers(all.members());
             differs |= !next.equals(merged.put(name, next));

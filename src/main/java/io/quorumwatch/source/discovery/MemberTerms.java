@@ -1,7 +1,10 @@
 package io.quorumwatch.source.discovery;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
+import io.quorumwatch.source.scrape.Look;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * What the profile of a cluster says about its members.
@@ -9,8 +12,23 @@ import java.util.Set;
  * @param roles the roles that they may have
  * @param defaultRole the role of one that says nothing
  * @param path the path of its page, where a target has none
+ * @param voters the roles that vote
+ * @param reports reads a scrape; thread-safe
  */
-public record MemberTerms(Set<String> roles, String defaultRole, String path) {
+public record MemberTerms(
+        Set<String> roles,
+        String defaultRole,
+        String path,
+        Set<String> voters,
+        BiFunction<Look, MemberReading, MemberReport> reports) {
+
+    MemberTerms(Set<String> roles, String defaultRole, String path) {
+        this(roles, defaultRole, path, Set.of(), (scrape, reading) -> MemberReport.DOWN);
+    }
+
+    boolean readsTargetsAs(MemberTerms other) {
+        return roles.equals(other.roles) && defaultRole.equals(other.defaultRole) && path.equals(other.path);
+    }
 
     public MemberTerms {
         roles = Set.copyOf(roles);

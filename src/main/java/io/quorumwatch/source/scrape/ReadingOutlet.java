@@ -28,6 +28,7 @@ record ReadingOutlet(
         Look look = filter.apply(scraped);
         MemberReading reading = read(look);
         observer.looked(look, bytes, took);
+        observer.read(look, reading);
         publisher.accept(reading);
         return reading;
     }

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.bus.MemberReading;
 import java.time.Duration;
 
 /** Told of every look that has ended, on the event loop of its cluster: it must be quick and safe for several threads. */
@@ -16,6 +17,9 @@ public interface ScrapeObserver {
      * @param took from asking until the answer was complete or given up
      */
     void looked(Look look, long bytes, Duration took);
+
+    /** Receives the same scrape together with its reading. */
+    default void read(Look scrape, MemberReading reading) {}
 
     /** How far the consumers of readings are behind. Scheduled scrapes are skipped while that is too far. */
     default Duration backlog() {

@@ -1,4 +1,4 @@
-package io.quorumwatch.cli.check;
+package io.quorumwatch.profile;
 
 import io.quorumwatch.config.UrlHost;
 import java.net.URI;
@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Turns the addresses of a peers table into the URLs at which the members probably serve their API. */
-final class PeerUrls {
+public final class PeerUrls {
 
     private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[\\w.-]+)(?::\\d{1,5})?");
 
@@ -20,7 +20,7 @@ final class PeerUrls {
      * A URL is kept. Any other address has the port for peers, so its host gets the scheme and port of the member that listed it. Members
      * that share a host cannot share that port, and get no URL.
      */
-    static Map<String, List<String>> of(Map<String, List<String>> addresses, URI lister) {
+    public static Map<String, List<String>> of(Map<String, List<String>> addresses, URI lister) {
         Map<String, List<String>> guessed = new HashMap<>();
         addresses.forEach((id, own) -> guessed.put(
                 id,

@@ -1,4 +1,4 @@
-package io.quorumwatch.cli.check;
+package io.quorumwatch.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

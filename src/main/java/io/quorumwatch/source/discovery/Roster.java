@@ -1,0 +1,187 @@
+package io.quorumwatch.source.discovery;
+
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
+import io.quorumwatch.source.discovery.MemberReport.Listed;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which members of one cluster are watched. The sources supply addresses; the cluster's member list, or else
+ * {@code committee-size}, says who belongs. A voter that leaves its source therefore stays until the cluster can do without it. Pure;
+ * only {@link #accept} may be called from other threads.
+ */
+final class Roster {
+
+    /** What survives a restart: the last member list, the discovered members, and the ids by fingerprint of the address. */
+    record State(List<Listed> list, List<Stored> members, Map<String, String> ids) {
+        static final State EMPTY = new State(List.of(), List.of(), Map.of());
+    }
+
+    record Stored(String name, String role, URI url) {}
+
+    private final Map<String, MemberReport> reports = new ConcurrentHashMap<>();
+    private final Map<String, String> ids = new HashMap<>();
+    private List<Listed> list = List.of();
+    private List<MemberConfig> discovered = List.of();
+    private Set<String> watched = Set.of();
+    private boolean listConfirmed;
+    private boolean incomplete = true;
+
+    /** Adds what an earlier run or another agent knew. What this agent has seen itself takes precedence. */
+    void restore(State state, MemberConfig.Access access) {
+        list = listConfirmed || state.list().isEmpty() ? list : state.list();
+        state.ids().forEach(ids::putIfAbsent);
+        List<MemberConfig> stored = state.members().stream()
+                .map(each -> new MemberConfig(each.name(), each.role(), each.url(), access, null))
+                .toList();
+        discovered = MemberMerge.of(discovered, List.of(new Found(stored, List.of())))
+                .members();
+    }
+
+    /** A member whose URL may hold a secret is left out. */
+    State state() {
+        List<Stored> members = discovered.stream()
+                .filter(member -> String.valueOf(member.metrics()).equals(member.displayUrl()))
+                .map(member -> new Stored(member.name(), member.role(), Objects.requireNonNull(member.metrics())))
+                .toList();
+        return new State(list, members, Map.copyOf(ids));
+    }
+
+    /** Returns whether the report differs from the member's previous one. */
+    boolean accept(MemberConfig member, MemberReport report) {
+        return !report.equals(reports.put(key(member), report));
+    }
+
+    /** Whether a member is down or missing, so that the sources should be polled more often. */
+    boolean isIncomplete() {
+        return incomplete;
+    }
+
+    /** The members to watch, given what the sources return now. */
+    Found resolve(ClusterConfig cluster, MemberTerms terms, List<Found> sources) {
+        Found present = MemberMerge.of(cluster.members(), sources);
+        learn(keys(present.members()));
+        long votes = list.isEmpty() ? cluster.parameters().committeeSize(0) : voters(list);
+        List<MemberConfig> absent = absentVoters(present.members(), terms, votes);
+        Found all = MemberMerge.of(cluster.members(), List.of(present, new Found(absent, List.of())));
+        discovered =
+                all.members().subList(cluster.members().size(), all.members().size());
+        Set<String> known = keys(all.members());
+        DiscoverConfig config = Objects.requireNonNull(cluster.discover());
+        if (config.memberList() != null && !list.isEmpty()) {
+            all = withSeeds(new ListedMembers(config, terms, this::id).of(list, all), all.members());
+        }
+        watched = keys(all.members());
+        ids.keySet().removeIf(key -> !known.contains(key) && !watched.contains(key));
+        reports.keySet().removeIf(key -> !known.contains(key) && !watched.contains(key));
+        incomplete = !absent.isEmpty()
+                || watched.size() < Math.max(1, votes)
+                || all.members().stream().anyMatch(this::isDown);
+        return all;
+    }
+
+    private void learn(Set<String> present) {
+        Map<String, MemberReport> up = new HashMap<>(reports);
+        up.entrySet().removeIf(each -> each.getValue().id() == null || !watched.contains(each.getKey()));
+        Set<String> absent = keys(discovered);
+        absent.removeAll(present);
+        // The address of an absent voter may have gone to another process, which does not make that voter present.
+        up.forEach((key, report) ->
+                ids.merge(key, Objects.requireNonNull(report.id()), (old, now) -> absent.contains(key) ? old : now));
+        up.entrySet().stream()
+                .filter(each -> isTrusted(each.getValue(), present.contains(each.getKey())))
+                .map(Map.Entry::getValue)
+                .max(Comparator.comparingLong((MemberReport report) -> up.values().stream()
+                                .filter(other -> lists(report.list(), other.id()))
+                                .count())
+                        .thenComparing(MemberReport::leads)
+                        .thenComparing(report -> report.list().equals(list)))
+                .ifPresent(report -> {
+                    list = report.list();
+                    listConfirmed = true;
+                });
+    }
+
+    /** A wiped member that has founded a cluster of its own must not make the others disappear, but a rebuilt cluster is followed. */
+    private boolean isTrusted(MemberReport report, boolean present) {
+        boolean continues = report.list().stream().anyMatch(entry -> lists(list, entry.id()));
+        boolean rebuilt = present && voters(report.list()) > voters(list) / 2;
+        return lists(report.list(), report.id()) && (list.isEmpty() || (report.hasLeader() && (continues || rebuilt)));
+    }
+
+    private List<MemberConfig> absentVoters(List<MemberConfig> present, MemberTerms terms, long votes) {
+        List<MemberConfig> absent = new ArrayList<>();
+        long counted = present.stream()
+                .filter(member -> terms.voters().contains(member.role()))
+                .count();
+        Set<String> addresses = keys(present);
+        // Those with an id come first, because the others only fill the seats that remain.
+        List<MemberConfig> gone = discovered.stream()
+                .filter(each -> !addresses.contains(key(each)))
+                .sorted(Comparator.comparing(each -> id(each) == null))
+                .toList();
+        for (MemberConfig member : gone) {
+            String id = id(member);
+            boolean replaced = Stream.concat(present.stream(), absent.stream())
+                    .anyMatch(other -> other.name().equals(member.name()) || (id != null && id.equals(id(other))));
+            boolean votesStill = (id == null || list.isEmpty())
+                    ? terms.voters().contains(member.role()) && counted + absent.size() < votes
+                    : list.stream().anyMatch(entry -> entry.id().equals(id) && !entry.learner());
+            if (votesStill && !replaced) {
+                absent.add(member);
+            }
+        }
+        return absent;
+    }
+
+    /** If a stored list leads to no member, all may have been replaced meanwhile, so each given address is tried once. */
+    private Found withSeeds(Found listed, List<MemberConfig> seeds) {
+        boolean lost = listed.members().isEmpty()
+                || (!listConfirmed && listed.members().stream().allMatch(this::isDown));
+        List<MemberConfig> tried = seeds.stream()
+                .filter(seed -> lost && (listed.members().isEmpty() || !isDown(seed)))
+                .toList();
+        return new Found(
+                MemberMerge.of(listed.members(), List.of(new Found(tried, List.of())))
+                        .members(),
+                listed.problems());
+    }
+
+    private boolean isDown(MemberConfig member) {
+        return MemberReport.DOWN.equals(reports.get(key(member)));
+    }
+
+    private @Nullable String id(MemberConfig member) {
+        return ids.get(key(member));
+    }
+
+    private static boolean lists(List<Listed> list, @Nullable String id) {
+        return list.stream().anyMatch(entry -> entry.id().equals(id));
+    }
+
+    private static long voters(List<Listed> list) {
+        return list.stream().filter(entry -> !entry.learner()).count();
+    }
+
+    private static Set<String> keys(List<MemberConfig> members) {
+        return members.stream().map(Roster::key).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static String key(MemberConfig member) {
+        return Urls.fingerprint(String.valueOf(member.address()));
+    }
+}

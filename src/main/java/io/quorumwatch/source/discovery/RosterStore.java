@@ -1,0 +1,103 @@
+package io.quorumwatch.source.discovery;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Urls;
+import io.quorumwatch.disk.DurableFiles;
+import io.quorumwatch.disk.FormatVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The latest roster of each cluster, in memory and in the journal directory. A failure is logged and loses only the file. Blocks. */
+final class RosterStore {
+
+    private static final int VERSION = 1;
+    private static final Logger logger = LoggerFactory.getLogger(RosterStore.class);
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .setDefaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL));
+
+    private final @Nullable Path directory;
+    private final Map<String, Roster.State> states = new ConcurrentHashMap<>();
+
+    RosterStore(@Nullable Path journal) {
+        directory = journal == null ? null : journal.resolve("rosters");
+    }
+
+    /** Identifies a roster by where its members come from, so that it survives a rename and is not applied to another cluster. */
+    static String key(ClusterConfig cluster) {
+        DiscoverConfig discover = Objects.requireNonNull(cluster.discover());
+        List<?> seeds = discover.memberList() == null
+                ? List.of()
+                : cluster.members().stream().map(MemberConfig::address).toList();
+        String source = cluster.profile() + discover.fileSd() + discover.dnsName() + discover.dnsPort() + seeds;
+        return UUID.nameUUIDFromBytes(source.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    Roster.State load(String key) {
+        return states.computeIfAbsent(key, unused -> {
+            try {
+                return directory == null ? Roster.State.EMPTY : read(directory.resolve(key + ".json"));
+            } catch (IOException unreadable) {
+                warn(unreadable);
+                return Roster.State.EMPTY;
+            }
+        });
+    }
+
+    /** Returns whether the roster differs from the previous one. */
+    boolean save(String key, Roster.State state) {
+        boolean changed = !state.equals(states.put(key, state));
+        if (changed && directory != null) {
+            write(directory.resolve(key + ".json"), state);
+        }
+        return changed;
+    }
+
+    private static void write(Path file, Roster.State state) {
+        try {
+            try {
+                Roster.State unused = read(file);
+            } catch (JacksonException damaged) {
+                // A damaged file is replaced, but one of a newer release is not.
+            }
+            ObjectNode json = JSON.createObjectNode().put(FormatVersion.FIELD, VERSION);
+            Files.createDirectories(file.getParent());
+            DurableFiles.replace(file, JSON.writeValueAsBytes(json.setAll(JSON.<ObjectNode>valueToTree(state))));
+        } catch (IOException failure) {
+            warn(failure);
+        }
+    }
+
+    private static Roster.State read(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return Roster.State.EMPTY;
+        }
+        JsonNode json = JSON.createObjectNode();
+        var unused = JSON.readerForUpdating(json).readValue(file.toFile());
+        FormatVersion.require(json, VERSION, file);
+        return JSON.treeToValue(json, Roster.State.class);
+    }
+
+    private static void warn(IOException failure) {
+        logger.atWarn().addKeyValue("error", Urls.redactAll(failure.toString())).log("roster_file_failed");
+    }
+}

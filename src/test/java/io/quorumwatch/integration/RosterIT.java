@@ -1,0 +1,92 @@
+package io.quorumwatch.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The watched members follow a real etcd cluster's member list. */
+class RosterIT {
+
+    @TempDir
+    private Path directory;
+
+    private AgentProcess run(String keys) {
+        return AgentProcess.run("""
+                http: {listen: "127.0.0.1:0"}
+                agent: {journal-directory: "%s"}
+                clusters: [{name: kv, profile: etcd, probe-every: 1s, %s}]
+                """.formatted(directory.resolve("journal"), keys));
+    }
+
+    private static void awaitHealthy(AgentProcess agent, String... names) {
+        Eventually.passes("the members are watched", Waiting.LIMIT, () -> {
+            assertThat(agent.http()
+                            .get("/api/v1/clusters/kv")
+                            .json()
+                            .path("members")
+                            .valueStream()
+                            .map(member -> member.path("name").asText()))
+                    .containsExactly(names);
+            assertThat(agent.http().get("/health/kv").json().path("status").asText())
+                    .isEqualTo("ready");
+        });
+    }
+
+    @Test
+    void followsTheMemberListFromAnAddressThatIsThenRemoved() {
+        try (EtcdCluster etcd = EtcdCluster.start(3)) {
+            int seed = etcd.follower(etcd.indexOf(etcd.awaitLeader(Waiting.LIMIT)));
+            String[] others = {etcd.member(1 - seed).name(), "etcd-3"};
+            String keys =
+                    "members: ['" + etcd.member(seed).metrics() + "'], discover: {member-list: {allow: [127.0.0.1]}}";
+            try (AgentProcess agent = run(keys)) {
+                awaitHealthy(agent, "etcd-1", "etcd-2", "etcd-3");
+                etcd.call(2, "/v3/cluster/member/remove", "{\"ID\":\"" + etcd.id(seed) + "\"}");
+                awaitHealthy(agent, others);
+            }
+            try (AgentProcess agent = run(keys)) {
+                awaitHealthy(agent, others);
+            }
+        }
+    }
+
+    @Test
+    void aMajorityThatDiesAndLeavesDiscoveryIsQuorumLoss() throws IOException {
+        try (EtcdCluster etcd = EtcdCluster.start(3)) {
+            discover(etcd, 3);
+            try (AgentProcess agent = run("discover: {file-sd: ['" + directory.resolve("targets.json") + "']}")) {
+                awaitHealthy(agent, "etcd-1", "etcd-2", "etcd-3");
+                etcd.kill(1);
+                etcd.kill(2);
+                discover(etcd, 1);
+                Eventually.passes(
+                        "quorum loss pages",
+                        Duration.ofSeconds(75),
+                        () -> assertThat(agent.http().get("/api/v1/incidents").body())
+                                .contains("quorum-lost", "etcd-2", "etcd-3", "\"page\""));
+                assertThat(agent.events("members_changed")).isEmpty();
+            }
+        }
+    }
+
+    private void discover(EtcdCluster etcd, int members) throws IOException {
+        Files.writeString(
+                directory.resolve("targets.json"),
+                IntStream.range(0, members)
+                        .mapToObj(etcd::member)
+                        .map(member -> "{\"targets\": [\"%s\"], \"labels\": {\"member\": \"%s\"}}"
+                                .formatted(member.clients().getAuthority(), member.name()))
+                        .collect(Collectors.joining(",", "[", "]")));
+    }
+}

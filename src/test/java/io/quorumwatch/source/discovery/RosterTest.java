@@ -1,0 +1,338 @@
+package io.quorumwatch.source.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.profile.MemberLists;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.discovery.MemberReport.Listed;
+import io.quorumwatch.testing.Seeds;
+import io.quorumwatch.testing.TestClusters;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Node N is called mN, has the id idN and listens at 10.0.0.N. */
+class RosterTest {
+
+    private static final String FOLLOWING =
+            "members: ['10.0.0.1:2379'], discover: {member-list: {allow: [10.0.0.0/24]}}";
+    private static final String DNS = "discover: {dns: {name: kv.internal}}";
+
+    private final Set<Integer> voters = new TreeSet<>(Set.of(1, 2, 3));
+    private final Set<Integer> dead = new HashSet<>();
+    private final Set<Integer> inDns = new TreeSet<>();
+    private ClusterConfig cluster = cluster(FOLLOWING);
+    private Roster roster = new Roster();
+    private Found found = Found.NOTHING;
+    private boolean showsList = true;
+
+    @TempDir
+    private Path journal;
+
+    private static ClusterConfig parse(String keys) throws InvalidConfigException {
+        return ConfigLoader.parse("clusters: [{name: kv, " + keys + "}]", Path.of("q.yaml"), TestClusters.VOCABULARY)
+                .clusters()
+                .get(0);
+    }
+
+    private static ClusterConfig cluster(String keys) {
+        try {
+            return parse("profile: etcd, " + keys);
+        } catch (InvalidConfigException invalid) {
+            throw new AssertionError(invalid);
+        }
+    }
+
+    private static Listed entry(int node) {
+        return new Listed("id" + node, "m" + node, false, List.of("http://10.0.0." + node + ":2379"));
+    }
+
+    private static int node(MemberConfig member) {
+        return Integer.parseInt(
+                Objects.requireNonNull(member.metrics()).getHost().substring("10.0.0.".length()));
+    }
+
+    private List<String> resolve() {
+        List<MemberConfig> records = inDns.stream()
+                .map(node -> new MemberConfig(
+                        "m" + node,
+                        "member",
+                        URI.create("http://10.0.0." + node + ":2379/metrics"),
+                        MemberConfig.Access.PLAIN,
+                        null))
+                .toList();
+        found = roster.resolve(
+                cluster, MemberLists.terms(Profiles.load(), cluster), List.of(new Found(records, List.of())));
+        return found.members().stream().map(MemberConfig::name).toList();
+    }
+
+    private List<String> scrape() {
+        for (int round = 0; round < 3; round++) {
+            var unused = resolve();
+            boolean quorum =
+                    voters.stream().filter(node -> !dead.contains(node)).count() > voters.size() / 2;
+            List<Listed> list =
+                    showsList ? voters.stream().map(RosterTest::entry).toList() : List.of();
+            for (MemberConfig member : found.members()) {
+                boolean up = voters.contains(node(member)) && !dead.contains(node(member));
+                report(
+                        member,
+                        up ? new MemberReport(true, "id" + node(member), false, quorum, list) : MemberReport.DOWN);
+            }
+        }
+        return resolve();
+    }
+
+    private void report(MemberConfig member, MemberReport report) {
+        var unused = roster.accept(member, report);
+    }
+
+    private void restartAgent() {
+        var unused = new RosterStore(journal).save(RosterStore.key(cluster), roster.state());
+        roster = new Roster();
+        roster.restore(new RosterStore(journal).load(RosterStore.key(cluster)), MemberConfig.Access.PLAIN);
+    }
+
+    private void discoverByDns(String more) {
+        cluster = cluster(DNS + more);
+        inDns.addAll(voters);
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+    }
+
+    private void dieAndLeaveDns(Integer... nodes) {
+        dead.addAll(List.of(nodes));
+        inDns.removeAll(List.of(nodes));
+    }
+
+    static IntStream seeds() {
+        return Seeds.first(20);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void watchesExactlyTheVotersThroughReplacementsOutagesAndRestarts(int seed) {
+        Random random = new Random(seed);
+        if (seed % 2 == 0) {
+            discoverByDns("");
+        }
+        var unused = scrape();
+        for (int next = 4; next < 30; next++) {
+            Integer any = new ArrayList<>(voters).get(random.nextInt(voters.size()));
+            boolean quorum =
+                    voters.stream().filter(node -> !dead.contains(node)).count() > voters.size() / 2 + 1;
+            switch (random.nextInt(5)) {
+                case 0 -> dieAndLeaveDns(any);
+                case 1 -> dead.clear();
+                case 2 -> restartAgent();
+                case 3 -> {
+                    if (quorum) {
+                        voters.add(next);
+                        inDns.addAll(seed % 2 == 0 ? List.of(next) : List.of());
+                    }
+                }
+                default -> {
+                    if (quorum && voters.size() > 2) {
+                        voters.remove(any);
+                        inDns.remove(any);
+                    }
+                }
+            }
+            assertThat(scrape())
+                    .containsExactlyInAnyOrderElementsOf(
+                            voters.stream().map(node -> "m" + node).toList());
+        }
+    }
+
+    @Test
+    void oneAddressSurvivesTheReplacementOfEveryNodeAndARestart() {
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+        for (int old = 1; old <= 3; old++) {
+            voters.remove(old);
+            voters.add(old + 3);
+            assertThat(scrape()).hasSize(3).doesNotContain("m" + old);
+        }
+        restartAgent();
+        assertThat(resolve()).containsExactly("m4", "m5", "m6");
+    }
+
+    @Test
+    void triesTheConfiguredAddressAgainIfAStoredListLeadsNowhere() {
+        cluster = cluster(FOLLOWING.replace("10.0.0.1:", "10.0.0.9:"));
+        roster.restore(
+                new Roster.State(List.of(entry(1), entry(2), entry(3)), List.of(), Map.of()),
+                MemberConfig.Access.PLAIN);
+        voters.clear();
+        voters.addAll(List.of(7, 8, 9));
+        assertThat(scrape()).containsExactly("m7", "m8", "m9");
+    }
+
+    @Test
+    void aWipedMemberWithAClusterOfItsOwnRemovesNobody() {
+        var unused = scrape();
+        found.members().forEach(member -> report(member, MemberReport.DOWN));
+        report(
+                found.members().get(0),
+                new MemberReport(true, "new", true, true, List.of(new Listed("new", "m1", false, entry(1).urls()))));
+        assertThat(resolve()).containsExactly("m1", "m2", "m3");
+    }
+
+    @Test
+    void contactsOnlyAllowedHostsAlsoFromAStoredList() {
+        var unused = scrape();
+        cluster = cluster(FOLLOWING.replace("10.0.0.0/24", "10.0.0.2"));
+        restartAgent();
+        assertThat(resolve()).containsExactly("m1", "m2");
+        assertThat(found.problems())
+                .extracting(DiscoveryProblem::text)
+                .containsExactly("member-list: not_allowed, m3 has no URL that allow covers: [http://10.0.0.3:2379]");
+    }
+
+    @Test
+    void neverFollowsHttpsToPlainHttp() {
+        cluster = cluster(FOLLOWING.replace("'10", "'https://10"));
+        assertThat(scrape()).containsExactly("m1");
+        assertThat(found.members().get(0).metrics()).hasScheme("https");
+    }
+
+    @Test
+    void aConfiguredNameIsKeptUntilTheMemberIsRemoved() {
+        cluster = cluster(FOLLOWING.replace("'10.0.0.1:2379'", "{name: first, metrics: '10.0.0.1:2379'}"));
+        assertThat(scrape()).containsExactly("first", "m2", "m3");
+        voters.remove(1);
+        assertThat(scrape()).containsExactly("m2", "m3");
+    }
+
+    @Test
+    void aMajorityThatLeavesDnsStaysAlsoAfterARestart() {
+        discoverByDns("");
+        assertThat(roster.isIncomplete()).isFalse();
+        dieAndLeaveDns(2, 3);
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+        assertThat(roster.isIncomplete()).isTrue();
+        restartAgent();
+        assertThat(resolve()).containsExactly("m1", "m2", "m3");
+    }
+
+    @Test
+    void aVoterThatReturnsAtAnotherAddressIsWatchedOnce() {
+        discoverByDns("");
+        dieAndLeaveDns(3);
+        inDns.add(9);
+        assertThat(resolve()).containsExactly("m1", "m2", "m3", "m9");
+        report(found.members().get(3), new MemberReport(true, "id3", false, true, List.of()));
+        assertThat(resolve()).containsExactly("m1", "m2", "m9");
+    }
+
+    @Test
+    void aVoterWhoseAddressGoesToAnotherMemberIsStillMissed() {
+        discoverByDns("");
+        dieAndLeaveDns(3);
+        var unused = scrape();
+        report(found.members().get(2), new MemberReport(true, "id1", false, true, List.of()));
+        assertThat(resolve()).containsExactly("m1", "m2", "m3");
+    }
+
+    @Test
+    void withoutAListCommitteeSizeDecides() {
+        showsList = false;
+        discoverByDns(", parameters: {committee-size: 3}");
+        dieAndLeaveDns(3);
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+        inDns.add(4);
+        assertThat(scrape()).containsExactly("m1", "m2", "m4");
+    }
+
+    @Test
+    void withNeitherDiscoveryDecides() {
+        showsList = false;
+        discoverByDns("");
+        dieAndLeaveDns(3);
+        assertThat(scrape()).containsExactly("m1", "m2");
+    }
+
+    @Test
+    void readsFormatVersionOne() {
+        cluster = cluster(DNS);
+        Path fixture = Path.of("src/test/resources/stored/rosters-1");
+        roster.restore(new RosterStore(fixture).load(RosterStore.key(cluster)), MemberConfig.Access.PLAIN);
+        assertThat(resolve()).containsExactly("m1", "m2", "m3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"format_version": 2}                    | true
+            {"list": [                               | false
+            {"format_version": 1}                    | false
+            null                                     | false
+            {"list": [null], "members": [], "ids": {}} | false
+            """)
+    void replacesADamagedFileButNotANewerOne(String content, boolean kept) throws IOException {
+        Path file = Files.writeString(
+                Files.createDirectory(journal.resolve("rosters")).resolve("a.json"), content);
+        RosterStore store = new RosterStore(journal);
+        assertThat(store.load("a")).isEqualTo(Roster.State.EMPTY);
+        var unused = scrape();
+        assertThat(store.save("a", roster.state())).isTrue();
+        assertThat(Files.readString(file).equals(content)).isEqualTo(kept);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.0/24, 10.0.0.255, true",
+        "10.0.0.0/24, 10.0.1.0, false",
+        "10.0.0.0/24, 010.0.0.1, false",
+        "10.0.0.0/24, 10.0.0.1.example.com, false",
+        "10.0.0.0/24, [fd00::1], false",
+        "fd00::/8, [fd00::1], true",
+        "fd00::/8, 10.0.0.1, false",
+        "fd00::/8, [fe00::1], false",
+        "*.kv.internal, A.b.KV.internal., true",
+        "*.kv.internal, kv.internal, false",
+        "*.kv.internal, a.otherkv.internal, false",
+        "*.kv.internal, a.kv.internal.example.com, false",
+        "localhost, localhost, true",
+        "localhost, 127.0.0.1, false"
+    })
+    void allowCoversOnlyWhatItNames(String pattern, String host, boolean covered) {
+        var discover = Objects.requireNonNull(
+                cluster(FOLLOWING.replace("10.0.0.0/24", "'" + pattern + "'")).discover());
+        assertThat(Objects.requireNonNull(discover.memberList()).covers(host)).isEqualTo(covered);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            etcd                  | {}                      | allow
+            etcd                  | {allow: []}             | allow
+            etcd                  | {allow: ["*"]}          | an IP address, a range
+            etcd                  | {allow: [10.0.0.0/33]}  | an IP address, a range
+            etcd                  | {allow: [10.0.0.*]}     | an IP address, a range
+            etcd                  | {allow: ["a:2379"]}     | an IP address, a range
+            etcd, probe-every: off | {allow: [a]}           | member list is not read
+            patroni               | {allow: [a]}            | member list is not read
+            """)
+    void rejectsAMemberListThatCannotWork(String profile, String memberList, String message) {
+        assertThatThrownBy(() -> parse(
+                        "profile: " + profile + ", members: ['a:1'], discover: {member-list: " + memberList + "}"))
+                .hasMessageContaining(message);
+    }
+}
