@@ -19,6 +19,23 @@ requests:
 parameters:
   # Patroni's ttl.
   election-timeout: {type: duration, default: 30s}
+  # Replaces the port that a node advertises.
+  postgres-port: {type: number}
+  postgres-database: {type: text, default: postgres}
+  postgres-sslmode: {type: text, default: prefer}
+
+checks:
+  connect:
+    protocol: postgres
+    port: &port [postgres-port, advertised-port]
+    when: advertised-port
+    hint: open PostgreSQL's port to the agent, or set the parameter postgres-port
+  write:
+    protocol: postgres
+    port: *port
+    when: writable
+    hint: create the role and the table quorumwatch, and give write-check its basic-auth
+    blind-spot: a full or hung disk, a frozen synchronous standby or used-up connection slots can stop all writes unnoticed
 
 limits:
   # In bytes: one WAL segment.
@@ -49,6 +66,9 @@ signals:
     - &replayed {request: status, field: /xlog/replayed_location, zero-is-absent: true}
   # Not applied-index: while a transaction is open, the flushed WAL can end inside a record, which no replica can replay yet.
   replayed-position: [*replayed, {request: status, field: /xlog/location}]
+  advertised-port: [{request: cluster, query: 'members[?name == "$status".patroni.name].port | [0]'}]
+  # On the primary, once its port is known.
+  writable: [{request: cluster, query: '"$status".xlog.location && members[?name == "$status".patroni.name].port', missing: 0}]
   replica: [{request: status, field: /role, equals: [replica, standby_leader]}]
   streaming: [*streaming, *not-streaming]
   loop-stuck: [{request: liveness, equals: 503}]

@@ -134,6 +134,12 @@ final class Lab implements Callable<Integer> {
         }
         Report report = new Report(scores);
         String text = heading + report.markdown() + "\n" + String.join("", failures);
+        if (scores.stream().anyMatch(score -> score.truth().matrix())) {
+            List<Score> without = TrialFiles.find(directory).parallelStream()
+                    .map(trial -> TrialFiles.scoreWithoutWriteCheck(trial, system))
+                    .toList();
+            text += "\nReplayed without the results of write-check:\n\n" + new Report(without).markdown() + "\n";
+        }
         System.out.print(text);
         if (!plans.isEmpty()) {
             Files.writeString(directory.resolve("report.md"), text);

@@ -7,6 +7,7 @@ import java.util.function.Function;
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Protocol implements Word {
     HTTP(HttpCheck::new),
+    POSTGRES(spec -> new PostgresCheck()),
     ETCD(EtcdCheck::new);
 
     final Function<CheckSpec, Check> factory;

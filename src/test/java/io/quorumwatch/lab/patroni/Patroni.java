@@ -27,6 +27,7 @@ public final class Patroni implements SystemUnderTest {
     private static final String NOT_STREAMING = "replica-not-streaming";
     private static final String STORE_FROZEN = "freeze-dcs";
     private static final String PATRONI_FROZEN = "freeze-patroni";
+    private static final String POSTMASTER_FROZEN = "freeze-postmaster";
     private static final String PATRONI_KILLED = "kill-patroni";
     private static final String ISOLATED_REPLICA = "isolate-follower";
     private static final String ISOLATED_PRIMARY = "isolate-leader";
@@ -68,6 +69,7 @@ public final class Patroni implements SystemUnderTest {
                         STORE_FROZEN,
                         Target.ALL,
                         (cluster, all) -> ((PatroniNodes) cluster).store().freeze()),
+                Fault.of(POSTMASTER_FROZEN, Target.LEADER, on(PatroniNodes::freezePostmaster)),
                 Fault.of(PATRONI_FROZEN, Target.LEADER, on((nodes, primary) -> freezePatroniOnly(primary))),
                 Fault.of(PATRONI_KILLED, Target.LEADER, on(Patroni::killPatroniOnly)));
         Fault.Injector nothing = (cluster, targets) -> Undo.NOTHING;
@@ -131,6 +133,7 @@ public final class Patroni implements SystemUnderTest {
         return switch (kind) {
             // The isolation includes the DCS.
             case ISOLATED_PRIMARY, ISOLATED_REPLICA -> Set.of("network-partition", "dcs-unreachable");
+            case POSTMASTER_FROZEN -> Set.of("client-requests-failing");
             case PATRONI_KILLED -> Set.of("member-stopped");
             case NOT_STREAMING -> Set.of("replica-not-streaming");
             case STORE_FROZEN -> Set.of("dcs-unreachable");

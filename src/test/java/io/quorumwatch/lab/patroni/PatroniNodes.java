@@ -4,6 +4,7 @@ import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.PeerCertificates;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
@@ -32,6 +33,16 @@ final class PatroniNodes implements Cluster {
     private static final int API_PORT = 8008;
     private static final String TRUST_ALL = "host all all all trust\nhost replication all all trust\n";
 
+    /** The lab's table, and what the manual asks for the write check. */
+    private static final String SCHEMA = """
+            CREATE TABLE IF NOT EXISTS writes (id bigint PRIMARY KEY, value text);
+            DROP TABLE IF EXISTS quorumwatch;
+            DROP ROLE IF EXISTS quorumwatch;
+            CREATE ROLE quorumwatch LOGIN PASSWORD 'lab';
+            CREATE TABLE quorumwatch (id int PRIMARY KEY, at timestamptz);
+            GRANT SELECT, INSERT, UPDATE ON quorumwatch TO quorumwatch;
+            """;
+
     /** Returns the timeline, with which the name of a WAL file starts. */
     private static final String INSERT =
             "INSERT INTO writes VALUES (%d, repeat('x', %d)) RETURNING left(pg_walfile_name(pg_current_wal_lsn()), 8)";
@@ -40,6 +51,7 @@ final class PatroniNodes implements Cluster {
     private final Testbed testbed;
     private final Host store;
     private final Mode mode;
+    private final Postgres postgres;
     private final String binaries = Commands.output("pg_config --bindir").strip();
     private final AtomicLong rows = new AtomicLong();
 
@@ -53,6 +65,10 @@ final class PatroniNodes implements Cluster {
         this.mode = mode;
         this.environment = environment;
         this.testbed = testbed;
+        postgres = new Postgres(testbed.isSecure() ? testbed.certificates().clientContext() : null);
+        if (testbed.isSecure()) {
+            testbed.hosts().forEach(host -> host.useTls(API_PORT, testbed.certificates()));
+        }
         store = testbed.addService();
         String url = "http://" + store.address() + ":2379";
         store.start(List.of(
@@ -75,15 +91,26 @@ final class PatroniNodes implements Cluster {
         boolean nofailover = mode == Mode.NOFAILOVER
                 && !relaxed
                 && member.equals(testbed.hosts().get(1));
+        String apiTls = "";
+        String postgresTls = "";
+        String clientTls = "";
+        if (testbed.isSecure()) {
+            PeerCertificates files = testbed.certificates();
+            Object[] paths = {files.certificate(member), files.key(member), files.authority()};
+            apiTls = ", certfile: %s, keyfile: %s, cafile: %s, verify_client: required".formatted(paths);
+            clientTls = "certfile: %s, keyfile: %s, cacert: %s".formatted(paths);
+            postgresTls = ", ssl: 'on', ssl_cert_file: %s, ssl_key_file: %s".formatted(paths[0], paths[1]);
+        }
         return member.write("patroni.yaml", """
                 scope: lab
                 name: %1$s
-                restapi: {listen: "%2$s:8008", connect_address: "%2$s:8008"}
+                restapi: {listen: "%2$s:8008", connect_address: "%2$s:8008"%8$s}
+                ctl: {%9$s}
                 etcd3: {host: "%3$s:2379"}
                 bootstrap:
                   dcs: {synchronous_mode: %6$s, synchronous_mode_strict: %6$s, postgresql: {use_pg_rewind: true}}
                   initdb: [data-checksums, no-sync, {locale: C}]
-                  pg_hba: [host all all all trust, host replication all all trust]
+                  pg_hba: [host all quorumwatch all scram-sha-256, host all all all trust, host replication all all trust]
                 postgresql:
                   listen: "%2$s:5432"
                   connect_address: "%2$s:5432"
@@ -91,7 +118,7 @@ final class PatroniNodes implements Cluster {
                   bin_dir: %5$s
                   pgpass: %4$s/pgpass
                   authentication: {superuser: {username: postgres}, replication: {username: replicator}}
-                  parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap}
+                  parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap%10$s}
                   basebackup: {checkpoint: fast}
                 tags: {nofailover: %7$s}
                 """.formatted(
@@ -101,7 +128,10 @@ final class PatroniNodes implements Cluster {
                         member.disk(),
                         binaries,
                         mode == Mode.STRICT,
-                        nofailover));
+                        nofailover,
+                        apiTls,
+                        clientTls,
+                        postgresTls));
     }
 
     @Override
@@ -123,13 +153,27 @@ final class PatroniNodes implements Cluster {
         Time.require(
                 "a primary accepts writes",
                 Duration.ofMinutes(2),
-                () -> leader().filter(primary -> Postgres.query(
-                                                primary,
-                                                "CREATE TABLE IF NOT EXISTS writes (id bigint PRIMARY KEY, value text)",
-                                                deadline())
-                                        .isPresent()
-                                && write(primary, 1))
+                () -> leader().filter(primary ->
+                                postgres.query(primary, SCHEMA, deadline()).isPresent() && write(primary, 1))
                         .isPresent());
+    }
+
+    @Override
+    public List<String> settings() {
+        return testbed.isSecure()
+                ? List.of(testbed.certificates().agentSetting(), "parameters: {postgres-sslmode: verify-full}")
+                : List.of();
+    }
+
+    @Override
+    public String writeCheck() {
+        Commands.run("printf lab >%s/password", testbed.files());
+        return "{basic-auth: {username: quorumwatch, password-file: %s/password}}".formatted(testbed.files());
+    }
+
+    @Override
+    public void reloadCertificates(Host member) {
+        Commands.run("kill -HUP %d", member.pid());
     }
 
     /** A replica takes no writes, so it counts as serving if it shows a row that was just written to the newest primary. */
@@ -138,7 +182,7 @@ final class PatroniNodes implements Cluster {
         long deadline = deadline();
         long row = rows.incrementAndGet();
         String role =
-                Postgres.query(member, "SELECT pg_is_in_recovery()", deadline).orElse("");
+                postgres.query(member, "SELECT pg_is_in_recovery()", deadline).orElse("");
         if (role.equals("f")) {
             return insert(member, row, bytes, deadline);
         }
@@ -148,12 +192,12 @@ final class PatroniNodes implements Cluster {
                 && insert(primary.getValue(), row, bytes, deadline)
                 && Time.await(
                         Duration.ofMillis(deadline - Time.now()),
-                        () -> Postgres.query(member, "SELECT count(*) FROM writes WHERE id = " + row, deadline)
+                        () -> postgres.query(member, "SELECT count(*) FROM writes WHERE id = " + row, deadline)
                                 .equals(Optional.of("1")));
     }
 
     private boolean insert(Host primary, long row, int bytes, long deadline) {
-        Optional<String> timeline = Postgres.query(primary, INSERT.formatted(row, bytes), deadline);
+        Optional<String> timeline = postgres.query(primary, INSERT.formatted(row, bytes), deadline);
         timeline.ifPresent(id -> primaries.put(id, primary));
         return timeline.isPresent();
     }
@@ -225,6 +269,13 @@ final class PatroniNodes implements Cluster {
         return Undo.NOTHING;
     }
 
+    /** Patroni and the sessions that exist keep working. */
+    Undo freezePostmaster(Host primary) {
+        String signal = "kill -%s $(head -n 1 %s/data/postmaster.pid)";
+        Commands.run(signal, "STOP", primary.disk());
+        return () -> Commands.run(signal, "CONT", primary.disk());
+    }
+
     /** Makes the primary refuse the replica, as a wrong pg_hba.conf does. */
     Undo rejectReplication(Host replica) {
         Host primary = leader().orElseThrow();
@@ -236,13 +287,13 @@ final class PatroniNodes implements Cluster {
         return () -> allow(primary, TRUST_ALL);
     }
 
-    private static void allow(Host primary, String rules) {
+    private void allow(Host primary, String rules) {
         Path unused = primary.write("data/pg_hba.conf", rules);
         execute(primary, "SELECT pg_reload_conf()");
     }
 
-    private static void execute(Host host, String sql) {
-        if (!Postgres.query(host, sql, deadline()).equals(Optional.of("t"))) {
+    private void execute(Host host, String sql) {
+        if (!postgres.query(host, sql, deadline()).equals(Optional.of("t"))) {
             throw new IllegalStateException(sql + " failed on " + host.name());
         }
     }
@@ -254,6 +305,7 @@ final class PatroniNodes implements Cluster {
 
     @Override
     public String configuration(Host member) {
-        return "{name: %s, metrics: 'http://%s:%d'}".formatted(member.name(), member.address(), API_PORT);
+        return "{name: %s, metrics: '%s://%s:%d'}"
+                .formatted(member.name(), testbed.isSecure() ? "https" : "http", member.address(), API_PORT);
     }
 }

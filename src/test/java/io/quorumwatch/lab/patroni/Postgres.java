@@ -11,6 +11,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Enough of PostgreSQL's protocol for one query over a new, trusted connection. */
 final class Postgres {
@@ -22,14 +24,20 @@ final class Postgres {
     /** A row starts with its number of columns and the length of the first. */
     private static final int VALUE_OFFSET = 6;
 
-    private Postgres() {}
+    private static final int SSL_REQUEST = 80877103;
+
+    private final @Nullable SSLContext tls;
+
+    Postgres(@Nullable SSLContext tls) {
+        this.tls = tls;
+    }
 
     /** The value of a query for one column, or "" if it returns no row. Empty if it fails or misses the deadline. */
-    static Optional<String> query(Host host, String sql, long deadline) {
+    Optional<String> query(Host host, String sql, long deadline) {
         byte[] login = "user\0postgres\0\0".getBytes(UTF_8);
         byte[] query = (sql + "\0").getBytes(UTF_8);
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host.address(), PORT), remaining(deadline));
+        try (Socket tcp = new Socket();
+                Socket socket = connect(tcp, host, deadline)) {
             DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
             socket.setSoTimeout(remaining(deadline));
             send(
@@ -50,6 +58,19 @@ final class Postgres {
         } catch (IOException failed) {
             return Optional.empty();
         }
+    }
+
+    private Socket connect(Socket tcp, Host host, long deadline) throws IOException {
+        tcp.connect(new InetSocketAddress(host.address(), PORT), remaining(deadline));
+        if (tls == null) {
+            return tcp;
+        }
+        tcp.setSoTimeout(remaining(deadline));
+        send(tcp, ByteBuffer.allocate(8).putInt(8).putInt(SSL_REQUEST));
+        if (tcp.getInputStream().read() != 'S') {
+            throw new IOException("no TLS");
+        }
+        return tls.getSocketFactory().createSocket(tcp, host.address(), PORT, true);
     }
 
     private static void send(Socket socket, ByteBuffer message) throws IOException {

@@ -1,0 +1,154 @@
+package io.quorumwatch.source.scrape;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.ClientCheck.Outcome;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.testing.CustomProfiles;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetServer;
+import io.vertx.junit5.VertxExtension;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The server sends one prepared response to the start of a login. */
+@ExtendWith(VertxExtension.class)
+class PostgresCheckVertxTest {
+
+    private static final String LOGIN = "write-check: {basic-auth: {username: u, password: p}},";
+
+    private final BlockingQueue<ClientCheck> results = new LinkedBlockingQueue<>();
+    private final List<String> received = new CopyOnWriteArrayList<>();
+    private volatile Buffer response = authentication(10);
+    private Vertx vertx;
+    private NetServer server;
+
+    @BeforeEach
+    void listen(Vertx vertx) {
+        this.vertx = vertx;
+        server = vertx.createNetServer()
+                .connectHandler(socket -> socket.handler(login -> {
+                    received.add(login.toString());
+                    var unused = socket.write(response);
+                }))
+                .listen(0, "127.0.0.1")
+                .await();
+    }
+
+    @Test
+    void aRequestForAPasswordPassesAndGetsNone() throws Exception {
+        assertThat(first("connect", "basic-auth: {username: u, password: secret},")
+                        .passed())
+                .isTrue();
+        assertThat(received).singleElement().asString().contains("quorumwatch").doesNotContain("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "connect, 28000, PASSED", "connect, 3D000, PASSED", "connect, 53300, FAILED", "connect, 57P03, FAILED",
+        "write, 28P01, DENIED", "write, 42501, DENIED", "write, 53100, FAILED", "write, 53300, FAILED"
+    })
+    void anErrorIsTheAgentsOrEverybodys(String kind, String state, Outcome outcome) throws Exception {
+        response = error(state);
+
+        ClientCheck check = first(kind, LOGIN);
+
+        assertThat(check.outcome()).isEqualTo(outcome);
+        assertThat(check.error()).isEqualTo(outcome == Outcome.PASSED ? null : "the reason");
+    }
+
+    @Test
+    void aTrustedLoginCanStillBeRefused() throws Exception {
+        response = authentication(0).appendBuffer(error("53300"));
+
+        assertThat(first("connect", "").outcome()).isEqualTo(Outcome.FAILED);
+    }
+
+    @Test
+    void anotherProtocolSaysNothingAboutPostgres() throws Exception {
+        response = Buffer.buffer("HTTP/1.0 400 Bad Request\r\n\r\n");
+
+        assertThat(first("connect", "").outcome()).isEqualTo(Outcome.DENIED);
+    }
+
+    @Test
+    void thePasswordOfTheRestApiIsNotSent() throws Exception {
+        assertThat(first("write", "basic-auth: {username: u, password: p}, write-check: true,")
+                        .outcome())
+                .isEqualTo(Outcome.DENIED);
+        assertThat(received).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connect", "write"})
+    void aPortThatWasNeverReachedIsNoOutage(String kind) throws Exception {
+        int port = server.actualPort();
+        server.close().await();
+
+        assertThat(first(kind, LOGIN, port).outcome()).isEqualTo(Outcome.DENIED);
+    }
+
+    @Test
+    void aPortThatClosesIsAFailure() throws Exception {
+        assertThat(first("connect", "probe-every: 1s,").passed()).isTrue();
+        server.close().await();
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(next().outcome()).isEqualTo(Outcome.FAILED);
+        }
+    }
+
+    private ClientCheck first(String kind, String keys) throws Exception {
+        return first(kind, keys, server.actualPort());
+    }
+
+    private ClientCheck first(String kind, String keys, int port) throws Exception {
+        ClusterConfig cluster = CustomProfiles.cluster(
+                "parameters: {postgres-sslmode: {type: text, default: disable}}\nchecks: {" + kind
+                        + ": {protocol: postgres}}",
+                keys + " members: [{name: a, metrics: 'http://127.0.0.1:" + port + "'}]");
+        LookReader reader = Profiles.load().readerFor(cluster);
+        MemberReading reading = reader.read(
+                new Look("c", cluster.members().get(0), Instant.EPOCH, Instant.EPOCH, null, Page.EMPTY, false));
+        List<Checker> checkers = new CopyOnWriteArrayList<>();
+        checkers.addAll(new ClusterChecks(
+                        vertx, cluster, reader, ScrapeSettings.forVersion("test"), new SystemClock(), () -> false)
+                .of(cluster.members().get(0), news -> {
+                    if (news) {
+                        results.add(checkers.get(0).latest());
+                    }
+                }));
+        vertx.runOnContext(ignored -> checkers.get(0).onReading(reading));
+        return next();
+    }
+
+    private ClientCheck next() throws InterruptedException {
+        return results.poll(Waiting.SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static Buffer authentication(int method) {
+        return Buffer.buffer("R").appendInt(8).appendInt(method);
+    }
+
+    private static Buffer error(String state) {
+        String fields = "SFATAL\0VFATAL\0C" + state + "\0Mthe reason\0\0";
+        return Buffer.buffer("E").appendInt(4 + fields.length()).appendString(fields);
+    }
+}
