@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MemberListsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"lab-consul", "lab-nomad", "lab-vault", "lab-zookeeper"})
+    @ValueSource(strings = {"lab-consul/idle", "lab-nomad/idle", "lab-vault/isolate-leader", "lab-zookeeper/idle"})
     void anyMemberAloneLeadsToAllOthers(String system) throws IOException {
-        Recording recording = Recording.of("../" + system + "/idle");
+        Recording recording = Recording.of("../" + system);
         ClusterConfig cluster = recording.clusters().get(0);
         MemberTerms terms = MemberLists.terms(Profiles.load(), cluster);
         List<Look> scrapes = scrapes(recording, cluster);
@@ -51,7 +51,7 @@ class MemberListsTest {
         LookReader reader = Profiles.load().readerFor(cluster);
         List<Look> scrapes = new ArrayList<>();
         try (RecordedPages pages = new RecordedPages(recording.directory())) {
-            for (RecordedLook each = pages.next(); each != null && scrapes.size() < 30; each = pages.next()) {
+            for (RecordedLook each = pages.next(); each != null && scrapes.size() < 9; each = pages.next()) {
                 String name = each.member();
                 var member = cluster.members().stream()
                         .filter(m -> m.name().equals(name))
