@@ -68,6 +68,11 @@ final class ClusterFamilies {
         FAMILIES.put(MetricNames.INCIDENTS_OPEN, ClusterFamilies::incidentsOpen);
         FAMILIES.put(MetricNames.SCRAPES, ClusterFamilies::scrapes);
         FAMILIES.put(MetricNames.SCRAPE_DURATION, ClusterFamilies::scrapeDuration);
+        FAMILIES.put(MetricNames.WRITE_CHECK_DURATION, (samples, cluster, now) -> {
+            if (!cluster.writeCheckedAt.isEmpty()) {
+                samples.add(cluster.writeCheckDuration, cluster.name());
+            }
+        });
         FAMILIES.put(MetricNames.SCRAPE_BYTES, ClusterFamilies::scrapeBytes);
         FAMILIES.put(MetricNames.SIGNAL_AGE, ClusterFamilies::signalAge);
     }

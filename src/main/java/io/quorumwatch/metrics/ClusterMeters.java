@@ -1,5 +1,6 @@
 package io.quorumwatch.metrics;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -46,6 +47,11 @@ final class ClusterMeters {
     private final Histogram scrapeDuration =
             new Histogram(0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10);
 
+    final Histogram writeCheckDuration = new Histogram(0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5);
+
+    /** Readings repeat a member's latest check, which must count once. */
+    final Map<String, Instant> writeCheckedAt = new HashMap<>();
+
     private MeteredCluster cluster;
     private @Nullable ClusterState state;
     private VerdictTable table = VerdictTable.EMPTY;
@@ -68,6 +74,7 @@ final class ClusterMeters {
 
         certificateExpiries.keySet().retainAll(changed.members());
 
+        writeCheckedAt.keySet().retainAll(changed.members());
         transitions.keySet().retainAll(changed.conditions());
         addConditions();
     }
@@ -85,6 +92,13 @@ final class ClusterMeters {
         Instant expiry = reading.status().certificateExpiry();
         if (expiry != null) {
             certificateExpiries.put(reading.member(), expiry);
+        }
+        for (ClientCheck check : reading.status().checks()) {
+            if (check.kind() == ClientCheck.Kind.WRITE
+                    && check.outcome() != ClientCheck.Outcome.DENIED
+                    && !check.at().equals(writeCheckedAt.put(reading.member(), check.at()))) {
+                writeCheckDuration.observe(check.seconds());
+            }
         }
         scrapeDuration.observe(Math.max(0, seconds(reading.askedAt(), reading.answeredAt())));
         if (reading.failure() != null) {

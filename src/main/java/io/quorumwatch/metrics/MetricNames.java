@@ -158,6 +158,11 @@ public enum MetricNames {
             "scrape_duration_seconds",
             "Duration of member scrapes, including failed scrapes.",
             "watched"),
+    WRITE_CHECK_DURATION(
+            Type.HISTOGRAM,
+            "write_check_duration_seconds",
+            "Duration of write checks, including those that failed.",
+            "watched"),
     SCRAPE_BYTES(
             Type.COUNTER,
             "scrape_bytes_total",

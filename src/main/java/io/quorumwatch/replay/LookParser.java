@@ -77,7 +77,7 @@ final class LookParser {
                 failure,
                 node.path(node.path("error").isTextual() ? "error_status" : "status")
                         .asInt(),
-                node.path("body").asText(""),
+                node.path(failure == ScrapeFailure.TLS ? "tls_error" : "body").asText(""),
                 node.path("extra").asBoolean(),
                 ProbeJson.read(node),
                 ResponsesJson.read(node),

@@ -48,10 +48,12 @@ final class PagesWriter implements Closeable {
         if (page == null) {
             json.writeStringField(
                     "error", Objects.requireNonNull(look.failure()).word());
-            // The status decides the diagnosis. The rest of the error is the server's text, which is not recorded.
+            // The status and the TLS error decide the diagnosis. The server's own text is not recorded.
             Matcher status = STATUS.matcher(String.valueOf(look.error()));
             if (look.failure() == ScrapeFailure.BAD_STATUS && status.find()) {
                 json.writeNumberField("error_status", Integer.parseInt(status.group(1)));
+            } else if (look.failure() == ScrapeFailure.TLS && look.error() != null) {
+                json.writeStringField("tls_error", look.error());
             }
         } else {
             json.writeNumberField("status", 200);

@@ -89,7 +89,12 @@ final class ReplayedCluster {
                             look.askedAt(),
                             look.answeredAt(),
                             failure,
-                            isAnswered ? "status " + look.status() : null,
+                            isAnswered
+                                    ? "status " + look.status()
+                                    : failure == ScrapeFailure.TLS
+                                                    && !look.body().isEmpty()
+                                            ? look.body()
+                                            : null,
                             Page.EMPTY,
                             look.extra(),
                             null)

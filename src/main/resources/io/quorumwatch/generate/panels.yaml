@@ -352,6 +352,12 @@ agent:
     queries:
       - expr: histogram_quantile(0.95, sum by (watched, le) (rate(quorumwatch_scrape_duration_seconds_bucket[$__rate_interval])))
         legend: "{{watched}}"
+  - title: Write check duration, 95th percentile
+    style: lines
+    unit: s
+    queries:
+      - expr: histogram_quantile(0.95, sum by (watched, le) (rate(quorumwatch_write_check_duration_seconds_bucket[$__rate_interval])))
+        legend: "{{watched}}"
   - title: Scrape traffic
     style: lines
     unit: Bps

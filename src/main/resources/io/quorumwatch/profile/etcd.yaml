@@ -16,6 +16,18 @@ parameters:
   # Members with a vote; those that are configured when absent.
   committee-size: {type: number}
 
+checks:
+  # The put is in the branch that never runs. The transaction still goes through Raft, needs write permission and fails
+  # without space, but it creates no key and no revision. The key is quorumwatch/write-check.
+  write:
+    protocol: etcd
+    path: /v3/kv/txn
+    body: '{"failure": [{"request_put": {"key": "cXVvcnVtd2F0Y2gvd3JpdGUtY2hlY2s="}}]}'
+    expect: succeeded
+    failed: [database space exceeded, too many requests]
+    skipped: [not supported for learner]
+    hint: it needs a client URL and write permission on the key quorumwatch/write-check
+
 group-signals:
   leads:
     - {metrics: [etcd_server_is_leader]}

@@ -7,6 +7,7 @@ import static io.quorumwatch.bus.VerdictState.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.HealthReport;
@@ -42,6 +43,25 @@ class MetricsLedgerTest {
         assertThat(feed.samples("leaders")).containsExactly("leaders{watched=\"acme\"} 1");
         feed.after(Duration.ofMillis(20)).misses("a", ScrapeFailure.REFUSED);
         assertThat(feed.samples("leaders")).containsExactly("leaders{watched=\"acme\"} 0");
+    }
+
+    @Test
+    void aWriteCheckCountsOnceHoweverManyReadingsRepeatIt() {
+        feed.sees("a", LEADING);
+        assertThat(feed.samples("write_check_duration_seconds_count")).isEmpty();
+        MemberReading reading =
+                MemberReading.failed("acme", "a", "committee", feed.now(), feed.now(), ScrapeFailure.TIMEOUT, false);
+        for (int second : new int[] {0, 0, 10, 10}) {
+            ClientCheck check = new ClientCheck(
+                    ClientCheck.Kind.WRITE,
+                    ClientCheck.Outcome.PASSED,
+                    feed.now().plusSeconds(second),
+                    0.5,
+                    null);
+            feed.read(reading.with(reading.signals(), reading.status().withChecks(List.of(check))));
+        }
+        assertThat(feed.samples("write_check_duration_seconds_count"))
+                .containsExactly("write_check_duration_seconds_count{watched=\"acme\"} 2");
     }
 
     @Test

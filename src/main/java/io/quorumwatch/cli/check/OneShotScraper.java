@@ -11,6 +11,8 @@ import io.quorumwatch.config.Parameters;
 import io.quorumwatch.internal.Version;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.source.scrape.ClusterChecks;
 import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
@@ -204,6 +206,33 @@ final class OneShotScraper implements AutoCloseable {
             observations.add(new Observation(scrape.member(), reader.read(scrape), list.urls(result)));
         }
         return observations;
+    }
+
+    /** Runs each client check that the configuration allows once, and warns of those that do not pass. */
+    List<ConfigWarning> check(ClusterConfig cluster, List<Observation> observed) {
+        ClusterChecks checks = new ClusterChecks(
+                vertx,
+                cluster,
+                Profiles.load().readerFor(cluster),
+                ScrapeSettings.forVersion(Version.TEXT),
+                clock,
+                () -> false);
+        List<Future<List<ConfigWarning>>> results = new ArrayList<>();
+        for (Observation each : observed) {
+            for (Checker checker : checks.of(each.member(), news -> {})) {
+                results.add(checker.once(each.reading())
+                        .map(check -> check == null || check.passed()
+                                ? List.of()
+                                : List.of(new ConfigWarning(
+                                        cluster.name() + "." + each.member().name(),
+                                        "check_" + check.outcome().word(),
+                                        "the " + check.kind().word() + " check "
+                                                + (check.failed() ? "failed: " : "is denied: ") + check.error()))));
+            }
+        }
+        return results.stream()
+                .flatMap(result -> AgentRun.await(result, START_TIMEOUT, OneShotScraper::cannotStart).stream())
+                .toList();
     }
 
     private Future<ProbeResult> probe(MemberConfig member, ProbePlan plan) {

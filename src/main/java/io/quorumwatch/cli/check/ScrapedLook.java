@@ -103,6 +103,7 @@ public final class ScrapedLook implements LiveLook {
         List<ConfigWarning> warnings = new ArrayList<>();
         succeeded.sort(Comparator.comparing(scrape -> scrape.member().name()));
         succeeded.forEach(scrape -> warnings.addAll(SetupAdvice.version(cluster, profile, scrape)));
+        warnings.addAll(scraper.check(cluster, observed));
         warnings.addAll(MemberCoverage.warnings(cluster, profile, observed, failed));
         return warnings;
     }

@@ -5,7 +5,9 @@ import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.Names;
 import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.health.blindspot.CheckBlindSpots;
 import io.quorumwatch.profile.ProfileMatch;
+import io.quorumwatch.profile.Profiles;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -69,6 +71,10 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
                 header.append("# Check the role of each " + profile + " member: "
                         + String.join(", ", new TreeSet<>(terms.roles())) + " (default: " + terms.defaultRole()
                         + ").\n");
+            }
+            if (CheckBlindSpots.withoutWrites(Profiles.load().profile(profile).catalogue()) != null) {
+                header.append("# " + profile
+                        + " can fail writes unnoticed. To test them, add to the cluster: write-check: true\n");
             }
             Map<String, Object> settings = access.settings();
             if (members.stream()

@@ -32,6 +32,7 @@ public final class BlindSpots {
         spots.addAll(MembershipBlindSpots.of(file.state()));
         spots.addAll(unavailableProbes(file));
         spots.addAll(PeerCertificateBlindSpots.of(file.state()));
+        spots.addAll(CheckBlindSpots.of(file.state()));
         spots.addAll(DarkLogs.of(file, now));
         return spots;
     }

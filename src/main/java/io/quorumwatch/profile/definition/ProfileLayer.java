@@ -16,7 +16,7 @@ public record ProfileLayer(
         String name, ProfileNode root, @Nullable ProfileNode included) {
 
     private static final List<String> RUNBOOK_KEYS =
-            List.of("causes", "remedies", "diagnoses", "symptoms", "restart-advice", "charts");
+            List.of("causes", "remedies", "diagnoses", "symptoms", "restart-advice", "charts", "checks");
 
     public ProfileLayer {
         root.allowOnly(

@@ -54,7 +54,7 @@ public final class Checker {
     private final CheckSpec spec;
     private final String member;
     private final Endpoint endpoint;
-    private final Consumer<Boolean> onResult;
+    private Consumer<Boolean> onResult;
     private final Check check;
     private final @Nullable WriteCheck write;
     private final @Nullable Duration interval;
@@ -108,6 +108,17 @@ public final class Checker {
             situation = now;
             timer.setIn(Duration.ZERO);
         }
+    }
+
+    /** Runs the check once instead of repeatedly. May be called from any thread. The result is null if the check does not apply. */
+    public Future<@Nullable ClientCheck> once(MemberReading reading) {
+        Promise<@Nullable ClientCheck> result = Promise.promise();
+        onResult = news -> {
+            stop();
+            result.complete(latest);
+        };
+        shared.vertx().runOnContext(ignored -> onReading(reading));
+        return result.future();
     }
 
     public void stop() {

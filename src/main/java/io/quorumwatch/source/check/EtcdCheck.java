@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** An HTTP check of etcd's gateway, which takes a token instead of basic authentication. The token is kept until etcd rejects it. */
 final class EtcdCheck implements Check {
 
+    // etcd 3.4 also rejects a login that carries an Authorization header.
     private static final List<String> NEEDS_LOGIN =
             List.of("invalid auth token", "user name is empty", "revision of auth store is old");
 
@@ -32,7 +33,7 @@ final class EtcdCheck implements Check {
                                         login,
                                         JsonObject.of("name", user, "password", password)
                                                 .encode(),
-                                        null))
+                                        ""))
                                 .compose(granted -> {
                                     token = granted.status() == 200
                                             ? new JsonObject(granted.body()).getString("token")

@@ -45,7 +45,7 @@ record HttpCheck(CheckSpec spec) implements Check {
                 token);
     }
 
-    /** Keeps the start of the body and discards the rest. */
+    /** Keeps only the start of the body. A token replaces the configured authorization, and an empty one removes it. */
     static Future<Response> send(
             CheckRun run, String method, String path, @Nullable String body, @Nullable String token) {
         Endpoint endpoint = run.endpoint();
@@ -55,7 +55,9 @@ record HttpCheck(CheckSpec spec) implements Check {
         return run.shared().requests().open(endpoint, options).compose((HttpClientRequest request) -> {
             run.onEnd(request.connection()::close);
             request.setURI(endpoint.requestTarget(path));
-            if (token != null) {
+            if ("".equals(token)) {
+                request.headers().remove(HttpHeaders.AUTHORIZATION);
+            } else if (token != null) {
                 request.putHeader(HttpHeaders.AUTHORIZATION, token);
             }
             return (body == null

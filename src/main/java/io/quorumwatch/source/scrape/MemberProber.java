@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Schedules the probes of one member, one at a time, while its scrapes succeed. Used from one event loop only. */
 final class MemberProber {
 
-    /** A health check may need a consensus round, which takes longer than a scrape. */
+    /** For a connection test. Each API request may need a consensus round, and gets the timeout of a client instead. */
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(3);
 
     /** A failure is checked again this soon, so that a single one does not outlast a condition's pending period. */
@@ -72,7 +73,14 @@ final class MemberProber {
                             timeout,
                             timers,
                             peers)
-                    : new Settings(connector, plan, test, interval, timeout, timers, peers);
+                    : new Settings(
+                            connector,
+                            plan,
+                            test,
+                            interval,
+                            Collections.max(List.of(timeout, Checker.TIMEOUT)),
+                            timers,
+                            peers);
         }
     }
 
@@ -90,6 +98,7 @@ final class MemberProber {
     private @Nullable Promise<Void> requested;
     private @Nullable ProbeResult latest;
     private long startedNanos;
+    private long requestNanos;
     private boolean suspended;
     private boolean stopped;
     private int skipped;
@@ -182,8 +191,9 @@ final class MemberProber {
         refreshRequested = false;
         boolean startedOverloaded = isOverloaded();
         startedNanos = clock.nanos();
-        timer.setIn(settings.timeout());
+        startDeadline();
         running = new Probe(settings.connector(), target, settings.plan(), session, clock.wall());
+        running.onResponse(this::startDeadline);
         var unused = running.run(settings.connectionTest()).onSuccess(result -> {
             running = null;
             // Restart advice fails closed, so it must see the timeout.
@@ -197,13 +207,18 @@ final class MemberProber {
         });
     }
 
+    private void startDeadline() {
+        requestNanos = clock.nanos();
+        timer.setIn(settings.timeout());
+    }
+
     private boolean isOverloaded() {
         return backlog.get().compareTo(OVERLOADED) > 0;
     }
 
     /** After a garbage collection pause, deadlines fire before any backlog has been measured. */
     private boolean deadlineFiredLate() {
-        return clock.nanos() - startedNanos
+        return clock.nanos() - requestNanos
                 > settings.timeout().plus(OVERLOADED).toNanos();
     }
 

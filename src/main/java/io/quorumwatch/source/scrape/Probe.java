@@ -38,6 +38,7 @@ final class Probe {
     private final Map<String, Response> responses = new HashMap<>();
     private Connector.@Nullable Opened open;
     private MultiMap sentHeaders = HttpHeaders.headers();
+    private Runnable onResponse = () -> {};
     private boolean responded;
     private boolean loginTried;
 
@@ -60,6 +61,11 @@ final class Probe {
                 plan.requests().isEmpty() ? connect().compose(opened -> test(opened, connectionTest)) : sendRemaining();
         exchange.onComplete(done -> finish(done.succeeded() ? null : LookError.whileReading(done.cause())));
         return result.future();
+    }
+
+    /** Runs the action after each response, while the probe goes on. */
+    void onResponse(Runnable action) {
+        onResponse = action;
     }
 
     /** Ends the probe with the responses received so far. */
@@ -86,6 +92,9 @@ final class Probe {
                 .compose(response -> retryAfterLogin(request, response))
                 .compose(response -> {
                     responses.put(request.name(), new Response(response.status(), scrub(response), null));
+                    if (!result.future().isComplete()) {
+                        onResponse.run();
+                    }
                     return sendRemaining();
                 });
     }
@@ -100,7 +109,11 @@ final class Probe {
         session.token = null;
         return connector
                 .password(target)
-                .compose(password -> send(login.request(user, password)))
+                .compose(password -> {
+                    // etcd 3.4 rejects a login that carries an Authorization header.
+                    session.token = "";
+                    return send(login.request(user, password)).andThen(ended -> session.token = null);
+                })
                 .compose(granted -> {
                     session.token = login.token(granted);
                     return session.token == null ? Future.succeededFuture(response) : send(request);
@@ -118,6 +131,9 @@ final class Probe {
                 .setURI(target.sibling(request.path()))
                 .putHeader(HttpHeaders.ACCEPT_ENCODING, "identity");
         sentHeaders = options.getHeaders();
+        if ("".equals(session.token)) {
+            return options.removeHeader(HttpHeaders.AUTHORIZATION);
+        }
         return session.token == null ? options : options.putHeader(HttpHeaders.AUTHORIZATION, session.token);
     }
 

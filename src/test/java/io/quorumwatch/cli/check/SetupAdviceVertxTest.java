@@ -208,6 +208,16 @@ class SetupAdviceVertxTest {
     }
 
     @Test
+    void liveCheckRunsTheClientChecksButDoesNotWriteUnasked() throws IOException {
+        member.put("/kv", 403, "no ACL");
+
+        assertThat(check("checks: {read: {path: /kv}, write: {method: PUT, path: /kv}}")
+                        .out())
+                .contains("kv.a: the read check is denied: status 403: no ACL");
+        assertThat(member.requests()).noneMatch(request -> request.startsWith("PUT"));
+    }
+
+    @Test
     void aTimeoutIsRetriedOnce(Vertx vertx) throws Exception {
         String profile = "signals: {s: [{metrics: [kv_up]}]}";
         AtomicBoolean asked = new AtomicBoolean();

@@ -114,7 +114,7 @@ class ClientChecksVertxTest {
     void etcdsCheckLogsIn() throws Exception {
         FakeMember etcd = FakeMember.start(
                 vertx,
-                (socket, request) -> (request.contains("/v3/auth/authenticate")
+                (socket, request) -> (request.contains("/v3/auth/authenticate") && !request.contains("Basic")
                                 ? FakeAnswer.page("{\"token\": \"granted\"}")
                                 : request.contains("granted")
                                         ? FakeAnswer.page("{}")

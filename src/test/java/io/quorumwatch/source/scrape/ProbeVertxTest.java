@@ -94,6 +94,21 @@ class ProbeVertxTest implements ScrapeObserver {
     }
 
     @Test
+    void theLoginCarriesNoAuthorizationHeader(Vertx vertx, @TempDir Path files) throws Exception {
+        access = new MemberConfig.Access(
+                null, "u", Files.writeString(files.resolve("password"), "p"), null, null, false);
+        watch(vertx, "etcd", request -> {
+            String sent = request.getHeader("Authorization");
+            return sent == null
+                    ? request.response().end("{\"token\": \"t\"}")
+                    : sent.equals("t")
+                            ? request.response().end(MEMBERS)
+                            : request.response().setStatusCode(401).end("{\"error\": \"invalid auth token\"}");
+        });
+        assertThat(readings.get(0).status().members()).hasSize(1);
+    }
+
+    @Test
     void aRedirectIsNotFollowed(Vertx vertx) throws Exception {
         watch(
                 vertx,
