@@ -20,7 +20,8 @@ checks:
   # The put is in the branch that never runs. The transaction still goes through Raft, needs write permission and fails
   # without space, but it creates no key and no revision. The key is quorumwatch/write-check.
   write:
-    protocol: etcd
+    login: /v3/auth/authenticate
+    login-after: [invalid auth token, user name is empty, revision of auth store is old]
     path: /v3/kv/txn
     body: '{"failure": [{"request_put": {"key": "cXVvcnVtd2F0Y2gvd3JpdGUtY2hlY2s="}}]}'
     expect: succeeded

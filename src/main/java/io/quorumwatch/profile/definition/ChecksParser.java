@@ -34,7 +34,9 @@ final class ChecksParser {
                 "expect",
                 "denied",
                 "failed",
-                "skipped");
+                "skipped",
+                "login",
+                "login-after");
         Protocol protocol = node.get("protocol").oneOf(List.of(Protocol.values()), Protocol.HTTP);
         String path =
                 protocol == Protocol.HTTP || node.has("path") ? node.get("path").text() : "/";
@@ -59,6 +61,8 @@ final class ChecksParser {
                         node.has("expect") ? node.get("expect").text() : "",
                         node.get("denied").texts(),
                         node.get("failed").texts(),
-                        node.get("skipped").texts()));
+                        node.get("skipped").texts(),
+                        node.has("login") ? ProfileFile.path(node.get("login")) : "",
+                        node.get("login-after").texts()));
     }
 }

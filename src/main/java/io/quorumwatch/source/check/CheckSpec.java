@@ -20,7 +20,7 @@ public record CheckSpec(
         @Nullable String hint,
         Http http) {
 
-    /** The request of an HTTP check. The last three lists hold statuses and parts of the body. */
+    /** The request of an HTTP check. The lists hold statuses and parts of the body; {@code login} is empty if there is none. */
     public record Http(
             String method,
             String path,
@@ -29,5 +29,7 @@ public record CheckSpec(
             String expect,
             List<String> denied,
             List<String> failed,
-            List<String> skipped) {}
+            List<String> skipped,
+            String login,
+            List<String> loginAfter) {}
 }

@@ -6,9 +6,8 @@ import java.util.function.Function;
 /** The values of a check's {@code protocol}. */
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Protocol implements Word {
-    HTTP(HttpCheck::new),
-    POSTGRES(spec -> new PostgresCheck()),
-    ETCD(EtcdCheck::new);
+    HTTP(spec -> spec.http().login().isEmpty() ? new HttpCheck(spec) : new LoginCheck(spec)),
+    POSTGRES(spec -> new PostgresCheck());
 
     final Function<CheckSpec, Check> factory;
 

@@ -110,7 +110,7 @@ final class Probe {
         return connector
                 .password(target)
                 .compose(password -> {
-                    // etcd 3.4 rejects a login that carries an Authorization header.
+                    // Some servers reject a login that carries an Authorization header.
                     session.token = "";
                     return send(login.request(user, password)).andThen(ended -> session.token = null);
                 })

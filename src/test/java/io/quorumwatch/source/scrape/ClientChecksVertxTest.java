@@ -111,7 +111,7 @@ class ClientChecksVertxTest {
     }
 
     @Test
-    void etcdsCheckLogsIn() throws Exception {
+    void aCheckLogsInWithoutItsBasicCredentials() throws Exception {
         FakeMember etcd = FakeMember.start(
                 vertx,
                 (socket, request) -> (request.contains("/v3/auth/authenticate") && !request.contains("Basic")
@@ -122,7 +122,7 @@ class ClientChecksVertxTest {
                         .write(socket, request));
 
         assertThat(check(
-                                "checks: {write: {protocol: etcd, method: POST, path: /v3/kv/txn}}",
+                                "checks: {write: {login: /v3/auth/authenticate, login-after: [401], method: POST, path: /v3/kv/txn}}",
                                 "write-check: {basic-auth: {username: u, password: p}},",
                                 etcd.metrics().toString())
                         .passed())
