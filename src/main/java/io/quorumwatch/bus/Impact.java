@@ -1,6 +1,8 @@
 package io.quorumwatch.bus;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -32,13 +34,24 @@ public record Impact(Service service, Map<String, String> members) {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     }
 
-    /** For example, "kv is serving. Not serving: m1 (cut off)." */
+    /** For example, "kv is serving. Not serving: m1 (cut off). The agent cannot see m2." */
     public String describe(String cluster) {
-        String named = members.entrySet().stream()
-                .limit(MAX_NAMED)
-                .map(each -> each.getKey() + " (" + each.getValue().replace('-', ' ') + ")")
-                .collect(Collectors.joining(", "));
-        String more = members.size() > MAX_NAMED ? " and " + (members.size() - MAX_NAMED) + " more" : "";
-        return cluster + " " + service.predicate + "." + (named.isEmpty() ? "" : " Not serving: " + named + more + ".");
+        List<String> failing = new ArrayList<>();
+        List<String> unseen = new ArrayList<>();
+        members.forEach((name, reason) -> {
+            if (reason.equals("unknown")) {
+                unseen.add(name);
+            } else {
+                failing.add(name + " (" + reason.replace('-', ' ') + ")");
+            }
+        });
+        return cluster + " " + service.predicate + "." + sentence("Not serving: ", failing)
+                + sentence("The agent cannot see ", unseen);
+    }
+
+    private static String sentence(String start, List<String> names) {
+        String named = names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
+        String more = names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "";
+        return names.isEmpty() ? "" : " " + start + named + more + ".";
     }
 }

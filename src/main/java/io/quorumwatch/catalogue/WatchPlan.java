@@ -325,6 +325,18 @@ public final class WatchPlan {
         return catalogue().availability(key);
     }
 
+    /** Whether the cluster stops serving without a leader. */
+    public boolean needsLeader() {
+        return timing(Condition.LEADER_ABSENT) != null
+                && availability(Condition.LEADER_ABSENT.key()) == Availability.NOT_READY;
+    }
+
+    /** How long an election may interrupt service without counting as an outage: the pending period of {@code leader-absent}. */
+    public Duration electionAllowance() {
+        Timing absent = timing(Condition.LEADER_ABSENT);
+        return absent == null ? tellsAfter() : absent.first();
+    }
+
     /** Whether the cluster stops serving without a majority. */
     public boolean needsQuorum() {
         return timing(Condition.QUORUM_LOST) != null

@@ -24,11 +24,6 @@ record Ageing(Instant affectedFrom, Instant notReadyFrom) {
             return new Patience(maximumAge, maximumAge.plus(maximumAge).plus(maximumAge));
         }
 
-        /** One for what needs its time: it is borne at least for so long before it is unbearable. */
-        Patience atLeast(Duration needed) {
-            return new Patience(bearable, needed.compareTo(unbearable) > 0 ? needed : unbearable);
-        }
-
         Ageing since(Instant since) {
             return new Ageing(since.plus(bearable).plusNanos(1), since.plus(unbearable));
         }

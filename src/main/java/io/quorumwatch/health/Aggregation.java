@@ -1,6 +1,7 @@
 package io.quorumwatch.health;
 
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
 import java.time.Instant;
@@ -15,6 +16,13 @@ public record Aggregation(ClusterSnapshots clusters, HealthState health) {
         clusters.watch(plans, now);
         health.retain(clusters.all().keySet());
         ExpectedCluster.of(plans).forEach(cluster -> health.expect(cluster, now));
+    }
+
+    /** Applies the state that follows a reading. */
+    public void accept(ClusterState state, Instant now) {
+        clusters.accept(state, now);
+        health.accept(
+                state.plan().watched(), state.service(state.reading().answeredAt()), state.serviceValidity(), now);
     }
 
     /** Returns null if the update's cluster is not watched. */

@@ -4,7 +4,6 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.VerdictEntry;
 import java.time.Instant;
 import java.util.Collection;
@@ -17,14 +16,18 @@ final class AvailabilityRules {
 
     private AvailabilityRules() {}
 
-    /** The status that firing conditions give. An outage outranks a more severe condition that is not one. */
-    static Standing firing(Collection<VerdictEntry> topics, HealthPolicy policy) {
+    /**
+     * The status that firing conditions give. An outage outranks a more severe condition that is not one.
+     *
+     * @param serving whether the cluster's service is ready, which overrules the conditions that only explain it
+     */
+    static Standing firing(Collection<VerdictEntry> topics, HealthPolicy policy, boolean serving) {
         VerdictEntry mostSevere = null;
         VerdictEntry outage = null;
         for (VerdictEntry topic : topics) {
             if (topic.hurts()) {
                 mostSevere = isMoreSevere(topic, mostSevere) ? topic : mostSevere;
-                outage = isMoreSevere(topic, outage) && isOutage(topic, topics, policy) ? topic : outage;
+                outage = isMoreSevere(topic, outage) && isOutage(topic, topics, policy, serving) ? topic : outage;
             }
         }
         if (outage != null) {
@@ -33,44 +36,34 @@ final class AvailabilityRules {
         return mostSevere == null ? Standing.FINE : Standing.hurtBy(mostSevere, HealthStatus.AFFECTED);
     }
 
-    private static boolean isOutage(VerdictEntry topic, Collection<VerdictEntry> topics, HealthPolicy policy) {
+    private static boolean isOutage(
+            VerdictEntry topic, Collection<VerdictEntry> topics, HealthPolicy policy, boolean serving) {
         Verdict fired = Objects.requireNonNull(topic.fired());
         if (policy.notReadyOnPage() && fired.severity().pages()) {
             return true;
         }
-        if (Condition.MEMBER_DOWN.isOf(fired) && sameCondition(topic, topics).allMatch(VerdictEntry::hurts)) {
-            return true;
+        if (HealthPolicy.explainsService(fired.condition())) {
+            return !serving && policy.affectsAvailability(fired.condition());
         }
         // Stopping the faulty member ends the outage, although its own verdict cannot resolve until it returns.
         boolean stopped = topic.verdict().reason().equals(UnknownReason.MEMBER_UNSEEN.word())
                 && sameCondition(topic, topics)
                         .anyMatch(other -> other.verdict().state() == VerdictState.OK);
-        return policy.isOutage(fired) && !stopped;
+        return policy.addsOutage(fired) && !stopped;
     }
 
-    /**
-     * Keeps a cluster {@code not_ready} until it has been seen serving.
-     *
-     * @param startupEnd an outage that has been pending since before this time may be much older than the agent
-     */
+    /** An outage that has been pending since before {@code startupEnd} may be much older than the agent, so it counts at once. */
     static Standing unproven(Collection<VerdictEntry> topics, HealthPolicy policy, Instant startupEnd) {
-        Standing standing = Standing.FINE;
         for (VerdictEntry topic : topics) {
-            if (topic.everFine()) {
-                continue;
-            }
             Verdict verdict = topic.verdict();
-            boolean required = policy.provesServing(topic.condition())
-                    && sameCondition(topic, topics).noneMatch(VerdictEntry::everFine);
-            if (verdict.state() == VerdictState.PENDING
-                    && (required || (policy.isOutage(verdict) && verdict.since().isBefore(startupEnd)))) {
+            if (!topic.everFine()
+                    && verdict.state() == VerdictState.PENDING
+                    && policy.addsOutage(verdict)
+                    && verdict.since().isBefore(startupEnd)) {
                 return Standing.unproven(verdict);
             }
-            if (required && !verdict.reason().equals(UnknownReason.NO_SIGNAL.word())) {
-                standing = topic.booting() ? Standing.BOOTING : Standing.UNHEARD;
-            }
         }
-        return standing;
+        return Standing.FINE;
     }
 
     /** Of two equally severe ones, the older. */

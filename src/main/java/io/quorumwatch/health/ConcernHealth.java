@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ConcernHealth implements Component {
 
     private final Concern concern;
+    private final ServiceHealth service;
     private final Pauses pauses;
     private final Instant startupEnd;
     private ExpectedCluster cluster;
@@ -34,7 +35,8 @@ final class ConcernHealth implements Component {
     private ComponentHealth health;
     private Instant holdsUntil = Instant.MIN;
 
-    ConcernHealth(ExpectedCluster cluster, Concern concern, Pauses pauses, Instant now) {
+    ConcernHealth(ExpectedCluster cluster, Concern concern, ServiceHealth service, Pauses pauses, Instant now) {
+        this.service = service;
         this.cluster = cluster;
         this.concern = concern;
         this.pauses = pauses;
@@ -57,7 +59,7 @@ final class ConcernHealth implements Component {
         invalidate();
     }
 
-    /** Call after a change of the {@link Pauses}. */
+    /** Call after a change of the {@link Pauses} or of the service. */
     void invalidate() {
         holdsUntil = Instant.MIN;
         verdictsHoldUntil = Instant.MIN;
@@ -120,16 +122,13 @@ final class ConcernHealth implements Component {
     }
 
     private Standing evaluate(Instant aged) {
-        Standing worst = AvailabilityRules.firing(entries, cluster.policy())
+        Standing worst = AvailabilityRules.firing(entries, cluster.policy(), service.isReady())
                 .worse(blindness(aged))
                 .worse(AvailabilityRules.unproven(entries, cluster.policy(), startupEnd));
         return worst.status() == HealthStatus.READY ? Standing.fine(figures()) : worst;
     }
 
-    /**
-     * A condition that is evaluated for one subject but not for another is at most {@code affected}: an unreachable member has a condition of
-     * its own and must not take the cluster out. So has one that has not joined, which counts only while no other subject is evaluated.
-     */
+    /** A condition that cannot be evaluated gives {@code affected}. A member that has not joined counts only while no other is evaluated. */
     private Standing blindness(Instant now) {
         Set<String> evaluated = new HashSet<>();
         boolean everScraped = false;
@@ -141,15 +140,13 @@ final class ConcernHealth implements Component {
         }
         Standing worst = Standing.FINE;
         for (VerdictEntry entry : entries) {
-            boolean elsewhere = evaluated.contains(entry.condition());
-            if (entry.blind() || (entry.booting() && !elsewhere)) {
-                Ageing.Patience patience = entry.booting() ? patience().atLeast(cluster.bootsWithin()) : patience();
-                Ageing ageing = patience.since(pauses.shifted(Objects.requireNonNull(entry.unseenSince())));
+            if (entry.blind() || (entry.booting() && !evaluated.contains(entry.condition()))) {
+                Ageing ageing = patience().since(pauses.shifted(Objects.requireNonNull(entry.unseenSince())));
                 verdictsHoldUntil = Instants.earlier(verdictsHoldUntil, ageing.nextAfter(now));
-                boolean secondary = elsewhere || !cluster.policy().isPrimary(entry.condition());
-                HealthStatus stage = secondary ? Aggregate.atMostAffected(ageing.at(now)) : ageing.at(now);
                 boolean backfilling = entry.verdict().reason().equals(UnknownReason.BACKFILLING.word());
-                worst = worst.worse(Standing.blindTo(entry, backfilling ? HealthStatus.AFFECTED : stage));
+                if (backfilling || ageing.at(now) != HealthStatus.READY) {
+                    worst = worst.worse(Standing.blindTo(entry));
+                }
             }
         }
         return everScraped || worst.status() != HealthStatus.READY ? worst : Standing.UNHEARD;
@@ -159,14 +156,10 @@ final class ConcernHealth implements Component {
         return Ageing.Patience.of(cluster.maximumAge());
     }
 
-    /** A silent watcher leaves availability unknown only if it evaluates a condition that affects it. */
+    /** A silent watcher may be hiding an outage that only it can add. */
     private HealthStatus ofSilence(HealthStatus aged) {
-        HealthPolicy policy = cluster.policy();
         return aged.healthy()
-                        || entries.stream()
-                                .map(VerdictEntry::condition)
-                                .anyMatch(condition ->
-                                        policy.affectsAvailability(condition) || policy.isPrimary(condition))
+                        || entries.stream().map(VerdictEntry::condition).anyMatch(cluster.policy()::affectsAvailability)
                 ? aged
                 : HealthStatus.AFFECTED;
     }

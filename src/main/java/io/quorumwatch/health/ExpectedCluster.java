@@ -16,16 +16,10 @@ import java.util.stream.Collectors;
  * @param concerns the concerns that are judged for it
  * @param critical whether its components may make the aggregate worse than {@code affected}
  * @param maximumAge how long a judge may be silent, or unable to judge, before that counts
- * @param bootsWithin how long a committee may take to show itself before it counts like anything else that cannot be seen
  * @param policy which conditions affect availability
  */
 public record ExpectedCluster(
-        String name,
-        Set<Concern> concerns,
-        boolean critical,
-        Duration maximumAge,
-        Duration bootsWithin,
-        HealthPolicy policy) {
+        String name, Set<Concern> concerns, boolean critical, Duration maximumAge, HealthPolicy policy) {
 
     /** Three heartbeats of a judge, which come every 5 s. */
     public static final Duration MAXIMUM_AGE = Duration.ofSeconds(15);
@@ -35,14 +29,8 @@ public record ExpectedCluster(
     }
 
     /** One with the default availability of each condition. */
-    public ExpectedCluster(
-            String name, Set<Concern> concerns, boolean critical, Duration maximumAge, Duration bootsWithin) {
-        this(name, concerns, critical, maximumAge, bootsWithin, HealthPolicy.DEFAULT);
-    }
-
-    /** One whose members boot in the usual time. */
     public ExpectedCluster(String name, Set<Concern> concerns, boolean critical, Duration maximumAge) {
-        this(name, concerns, critical, maximumAge, WatchPlan.BOOTS_WITHIN);
+        this(name, concerns, critical, maximumAge, HealthPolicy.DEFAULT);
     }
 
     /** What the aggregator expects of clusters that are watched together. */
@@ -56,8 +44,8 @@ public record ExpectedCluster(
             if (sharing.contains(plan.watched())) {
                 concerns.add(Concern.UNIVERSE);
             }
-            expected.add(new ExpectedCluster(
-                    plan.watched(), concerns, plan.critical(), MAXIMUM_AGE, plan.bootsWithin(), HealthPolicy.of(plan)));
+            expected.add(
+                    new ExpectedCluster(plan.watched(), concerns, plan.critical(), MAXIMUM_AGE, HealthPolicy.of(plan)));
         }
         return expected;
     }

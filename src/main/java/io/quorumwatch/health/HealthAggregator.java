@@ -153,7 +153,7 @@ public final class HealthAggregator extends VerticleBase {
 
     private MessageConsumer<ClusterState> subscribe(String cluster) {
         return LocalChannel.states(cluster)
-                .subscribe(vertx.eventBus(), state -> aggregation.clusters().accept(state, clock.wall()));
+                .subscribe(vertx.eventBus(), state -> change(() -> aggregation.accept(state, clock.wall())));
     }
 
     private void accept(VerdictUpdate update, Consumer<TableChange> subscribers) {

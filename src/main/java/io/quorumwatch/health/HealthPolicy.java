@@ -7,22 +7,30 @@ import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Decides which of a cluster's conditions affect its availability.
  *
- * @param leaderBased whether the cluster needs a leader to serve
  * @param notReadyOnPage whether every page counts as an outage
  */
-public record HealthPolicy(Catalogue catalogue, boolean leaderBased, boolean notReadyOnPage) {
+public record HealthPolicy(Catalogue catalogue, boolean notReadyOnPage) {
 
-    static final HealthPolicy DEFAULT = new HealthPolicy(Catalogue.DEFAULT, true, false);
+    static final HealthPolicy DEFAULT = new HealthPolicy(Catalogue.DEFAULT, false);
+
+    private static final Set<String> EXPLANATIONS = Set.of(
+            Condition.LEADER_ABSENT.key(),
+            Condition.QUORUM_LOST.key(),
+            Condition.NO_SERVING_MEMBER.key(),
+            Condition.WATCHER_BLIND.key());
 
     static HealthPolicy of(WatchPlan plan) {
-        boolean leaderBased = plan.timing(Condition.LEADER_ABSENT) != null
-                && plan.availability(Condition.LEADER_ABSENT.key()) == Availability.NOT_READY;
-        return new HealthPolicy(
-                plan.catalogue(), leaderBased, plan.cluster().options().notReadyOnPage());
+        return new HealthPolicy(plan.catalogue(), plan.cluster().options().notReadyOnPage());
+    }
+
+    /** Whether the condition only says why there is no proof that the cluster serves, and so yields to such proof. */
+    public static boolean explainsService(String condition) {
+        return EXPLANATIONS.contains(condition);
     }
 
     /** Whether the condition can mean that the cluster does not serve, or that its data cannot be trusted. */
@@ -30,21 +38,14 @@ public record HealthPolicy(Catalogue catalogue, boolean leaderBased, boolean not
         return catalogue.availability(condition) == Availability.NOT_READY;
     }
 
-    /** Whether this occurrence means so. A rule can state in its evidence that the cluster serves regardless. */
-    boolean isOutage(Verdict verdict) {
+    /** Whether this is an outage even while members serve. A rule can state in its evidence that this occurrence is harmless. */
+    boolean addsOutage(Verdict verdict) {
+        // Its recovery period only prevents flapping: a leader that commits again has disproved it.
+        boolean thawed =
+                Condition.COMMIT_FROZEN.isOf(verdict) && verdict.evidence().containsKey(Figures.RECOVERING);
         return affectsAvailability(verdict.condition())
+                && !thawed
+                && !explainsService(verdict.condition())
                 && !Objects.equals(verdict.evidence().get(Figures.CLUSTER_SERVING), true);
-    }
-
-    /** Whether availability is unknown while the condition is unknown. */
-    boolean isPrimary(String condition) {
-        return provesServing(condition) || (!leaderBased && affectsAvailability(condition));
-    }
-
-    /** Whether the condition must have been false once before the cluster counts as serving. */
-    boolean provesServing(String condition) {
-        boolean consensus =
-                condition.equals(Condition.LEADER_ABSENT.key()) || condition.equals(Condition.QUORUM_LOST.key());
-        return (consensus && affectsAvailability(condition)) || condition.equals(Condition.MEMBER_DOWN.key());
     }
 }

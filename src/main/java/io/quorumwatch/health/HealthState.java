@@ -7,8 +7,10 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.state.Service;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -21,12 +23,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The components of the health report: one per cluster and concern, and the agent's own. Pure and not thread-safe. */
+/** The components of the health report: each cluster's service, one per cluster and concern, and the agent's own. Pure and not thread-safe. */
 public final class HealthState {
 
     private final AgentIdentity identity;
     private final Map<String, ExpectedCluster> expected = new HashMap<>();
     private final Map<String, Map<Concern, ConcernHealth>> clusters = new HashMap<>();
+    private final Map<String, ServiceHealth> services = new HashMap<>();
     private final SortedMap<String, Map<String, Object>> incidents = new TreeMap<>();
     private final Map<String, AgentPart> parts = new HashMap<>();
     private final Pauses pauses = new Pauses();
@@ -49,6 +52,10 @@ public final class HealthState {
         if (cluster.equals(expected.put(cluster.name(), cluster))) {
             return;
         }
+        ServiceHealth service =
+                services.computeIfAbsent(cluster.name(), name -> new ServiceHealth(cluster, pauses, now));
+        service.configure(cluster);
+        add(service, now);
         Map<Concern, ConcernHealth> concerns =
                 clusters.computeIfAbsent(cluster.name(), name -> new EnumMap<>(Concern.class));
         for (Concern concern : Concern.values()) {
@@ -56,7 +63,10 @@ public final class HealthState {
             if (!cluster.concerns().contains(concern)) {
                 remove(concerns.remove(concern));
             } else if (present == null) {
-                add(concerns.computeIfAbsent(concern, added -> new ConcernHealth(cluster, added, pauses, now)), now);
+                add(
+                        concerns.computeIfAbsent(
+                                concern, added -> new ConcernHealth(cluster, added, service, pauses, now)),
+                        now);
             } else {
                 present.configure(cluster);
                 review(present, now);
@@ -71,6 +81,7 @@ public final class HealthState {
         clusters.forEach((name, concerns) -> {
             if (!names.contains(name)) {
                 concerns.values().forEach(this::remove);
+                remove(services.remove(name));
             }
         });
         clusters.keySet().retainAll(names);
@@ -84,6 +95,19 @@ public final class HealthState {
         if (component != null) {
             component.accept(change);
             review(component, update.at());
+        }
+    }
+
+    /** Sets whether an expected cluster serves. The answer turns stale unless it is set again within {@code validity}. */
+    public void accept(String cluster, Service answer, Duration validity, Instant now) {
+        ServiceHealth service = services.get(cluster);
+        if (service != null && service.accept(answer, validity, now)) {
+            review(service, now);
+            for (ConcernHealth concern :
+                    clusters.getOrDefault(cluster, Map.of()).values()) {
+                concern.invalidate();
+                review(concern, now);
+            }
         }
     }
 

@@ -1,7 +1,6 @@
 package io.quorumwatch.health;
 
 import io.quorumwatch.bus.HealthStatus;
-import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.state.VerdictEntry;
 import java.time.Instant;
@@ -26,8 +25,6 @@ record Standing(HealthStatus status, @Nullable String reason, Map<String, Object
     static final Standing FINE = new Standing(HealthStatus.READY, null, Map.of());
 
     static final Standing UNHEARD = new Standing(HealthStatus.NOT_READY, NOT_LOOKED_YET, Map.of());
-
-    static final Standing BOOTING = new Standing(HealthStatus.NOT_READY, UnknownReason.BOOTING.word(), Map.of());
 
     /** All is well, and these are the figures. */
     static Standing fine(Map<String, Object> figures) {
@@ -54,11 +51,8 @@ record Standing(HealthStatus status, @Nullable String reason, Map<String, Object
         return new Standing(HealthStatus.NOT_READY, verdict.condition(), verdict.evidence());
     }
 
-    /** The standing that a condition gives which cannot be judged, at the stage of ageing that it has reached. */
-    static Standing blindTo(VerdictEntry judged, HealthStatus stage) {
-        if (stage == HealthStatus.READY) {
-            return FINE;
-        }
+    /** The standing that a condition gives which cannot be judged. */
+    static Standing blindTo(VerdictEntry judged) {
         Verdict verdict = judged.verdict();
         Map<String, Object> details = new HashMap<>();
         details.put("condition", verdict.condition());
@@ -66,8 +60,7 @@ record Standing(HealthStatus status, @Nullable String reason, Map<String, Object
         if (verdict.subject() != null) {
             details.put("subject", verdict.subject());
         }
-        String reason = stage == HealthStatus.NOT_READY ? Ageing.STALE : verdict.reason();
-        return new Standing(stage, reason, details);
+        return new Standing(HealthStatus.AFFECTED, verdict.reason(), details);
     }
 
     /** The standing that the silence of the judge itself gives. */

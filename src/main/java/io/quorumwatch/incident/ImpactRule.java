@@ -1,18 +1,21 @@
 package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.Impact;
+import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Serving;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Derives an incident's {@link Impact}. Health follows an outage only after a pending period, so it never proves service alone. */
+/** Derives an incident's {@link Impact}. It states the cluster's {@link Service}, unless a condition adds an outage of its own. */
 final class ImpactRule {
 
     private ImpactRule() {}
@@ -33,36 +36,25 @@ final class ImpactRule {
                 members.put(member.name(), serving.label());
             }
         }
-        return new Impact(readiness.ready() ? whileReady(state, now) : duringOutage(state.plan(), readiness), members);
+        return new Impact(service(state.plan(), state.service(now), readiness), members);
     }
 
-    private static Impact.Service duringOutage(WatchPlan plan, Readiness readiness) {
+    private static Impact.Service service(WatchPlan plan, Service service, Readiness readiness) {
+        if (!service.ready()) {
+            return service.fails() ? Impact.Service.NOT_SERVING : Impact.Service.UNKNOWN;
+        }
         List<String> outages = readiness.reasons().values().stream()
-                .filter(reason -> plan.condition(reason) != null && !reason.equals(Condition.WATCHER_BLIND.key()))
+                .filter(reason -> plan.condition(reason) != null
+                        && plan.availability(reason) == Availability.NOT_READY
+                        && !HealthPolicy.explainsService(reason))
                 .toList();
         if (outages.isEmpty()) {
-            return Impact.Service.UNKNOWN;
+            return service.serves() ? Impact.Service.SERVING : Impact.Service.UNKNOWN;
         }
         Runbook runbook = Runbook.of(plan.catalogue());
-        return outages.stream().allMatch(runbook::isDataAtRisk)
+        // A full database needs the same care as damaged data, but what it serves is right.
+        return outages.stream().allMatch(key -> runbook.isDataAtRisk(key) && !key.equals(Condition.DATABASE_FULL.key()))
                 ? Impact.Service.DATA_AT_RISK
                 : Impact.Service.NOT_SERVING;
-    }
-
-    private static Impact.Service whileReady(ClusterState state, Instant now) {
-        WatchPlan plan = state.plan();
-        List<String> serving = state.members().stream()
-                .map(ObservedMember::name)
-                .filter(name -> state.serving(name, now).serves())
-                .toList();
-        boolean led = plan.timing(Condition.LEADER_ABSENT) == null
-                || state.leaders(now).stream().anyMatch(serving::contains);
-        boolean quorate = !plan.needsQuorum()
-                || state.majorityCommits(now)
-                || serving.stream()
-                                .filter(state.membership().voters()::contains)
-                                .count()
-                        >= state.membership().majority();
-        return !serving.isEmpty() && led && quorate ? Impact.Service.SERVING : Impact.Service.UNKNOWN;
     }
 }

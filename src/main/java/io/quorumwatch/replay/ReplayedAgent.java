@@ -114,7 +114,7 @@ final class ReplayedAgent {
         Cluster cluster = cluster(reading.watched());
         now = Instants.later(now, reading.answeredAt());
         cluster.state = cluster.state.with(reading);
-        aggregation.clusters().accept(cluster.state, now);
+        aggregation.accept(cluster.state, now);
         boolean unused = cluster.incidents.accept(cluster.state);
         evaluate(cluster, evaluator -> evaluator.accept(cluster.state, now, nanos()));
     }

@@ -3,9 +3,11 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.Instants;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +34,9 @@ public final class ClusterState {
     private final @Nullable Instant steadySince;
 
     /** In the order of {@link #members}. */
-    private final List<ServingHistory> service;
+    private final List<ServingHistory> serving;
+
+    private final ServiceHistory service;
 
     /** A leader advanced an index that only a majority can advance. Valid until its next scrape is overdue. */
     private record CommitProof(String leader, Instant until) {
@@ -43,7 +47,8 @@ public final class ClusterState {
     private ClusterState(
             WatchPlan plan,
             List<ObservedMember> members,
-            List<ServingHistory> service,
+            List<ServingHistory> serving,
+            ServiceHistory service,
             UnwatchedPeers unwatched,
             LeaderHistory history,
             CommitProof proof) {
@@ -61,6 +66,7 @@ public final class ClusterState {
         this.proof = proof;
         this.lastElection = Instant.MIN;
         this.steadySince = null;
+        this.serving = serving;
         this.service = service;
     }
 
@@ -89,7 +95,7 @@ public final class ClusterState {
         boolean committed = member.up()
                 && claimants.contains(member)
                 && previous.signals().isTrue(Signal.LEADS)
-                && member.increase(Signal.MAJORITY_INDEX) > 0;
+                && member.increase(majorityIndex()) > 0;
         proof = committed
                 ? new CommitProof(
                         member.name(), at.plusMillis(plan.terms().pollEvery().toMillis() * 3 / 2))
@@ -101,27 +107,30 @@ public final class ClusterState {
                 leaderLost || history.replaced() || claimants.stream().noneMatch(ObservedMember::up);
         lastElection = electing ? at : before.lastElection;
         // Last, because it reads the rest of this state.
-        List<ServingHistory> served = new ArrayList<>(before.service);
+        List<ServingHistory> served = new ArrayList<>(before.serving);
         served.set(position, served.get(position).with(this, member, at));
-        service = served;
+        serving = served;
+        service = before.service.with(this, at);
         boolean routine = member.repeats(previous)
                 && membership.equals(before.membership)
+                && service.service().equals(before.service.service())
                 && served.get(position)
                         .serving()
-                        .equals(before.service.get(position).serving());
+                        .equals(before.serving.get(position).serving());
         steadySince = routine && before.steadySince != null ? before.steadySince : at;
     }
 
     /** The state before the first reading. */
     public static ClusterState initial(WatchPlan plan) {
-        return unscraped(plan, LeaderHistory.NONE);
+        return unscraped(plan, LeaderHistory.NONE, ServiceHistory.NONE);
     }
 
-    private static ClusterState unscraped(WatchPlan plan, LeaderHistory history) {
+    private static ClusterState unscraped(WatchPlan plan, LeaderHistory history, ServiceHistory service) {
         return new ClusterState(
                 plan,
                 plan.members().stream().map(ObservedMember::new).toList(),
                 Collections.nCopies(plan.members().size(), ServingHistory.NONE),
+                service,
                 UnwatchedPeers.NONE,
                 history,
                 CommitProof.NONE);
@@ -144,14 +153,14 @@ public final class ClusterState {
             ObservedMember known = member(config.name());
             ObservedMember next = known != null && known.config().equals(config) ? known : new ObservedMember(config);
             retained.add(next);
-            served.add(next.equals(known) ? service(config.name()) : ServingHistory.NONE);
+            served.add(next.equals(known) ? servingHistory(config.name()) : ServingHistory.NONE);
         }
-        return new ClusterState(changed, List.copyOf(retained), served, unwatched, history, proof);
+        return new ClusterState(changed, List.copyOf(retained), served, service, unwatched, history, proof);
     }
 
     /** Drops everything that has a timestamp. */
     ClusterState afterClockJump() {
-        return unscraped(plan, history);
+        return unscraped(plan, history, service.afterClockJump());
     }
 
     public WatchPlan plan() {
@@ -192,6 +201,21 @@ public final class ClusterState {
                         .orElse(null);
     }
 
+    /** Whether clients can use the cluster. */
+    public Service service(Instant now) {
+        return service.at(now, serviceValidity());
+    }
+
+    /** Whether leaders keep falling, or members only remember one: all are visible, and none has a leader that counts. */
+    public boolean lacksLeader(Instant now) {
+        return hasServed() && !service(now).serves() && new ServiceEvidence(this, now).lacksLeader();
+    }
+
+    /** How long {@link #service} holds without another reading. */
+    public Duration serviceValidity() {
+        return plan.cluster().readingsLast().plus(plan.electionAllowance());
+    }
+
     /** Whether clients can use the member. Unknown for a name that is not configured, and once its scrapes have stopped. */
     public Serving serving(String name, Instant now) {
         ObservedMember member = member(name);
@@ -199,7 +223,7 @@ public final class ClusterState {
         if (latest == null) {
             return Serving.UNKNOWN;
         }
-        Serving known = service(name).serving();
+        Serving known = servingHistory(name).serving();
         Instant expiry = known.serves() && member != null
                 ? member.staleAt()
                 : latest.answeredAt().plus(plan.cluster().readingsLast());
@@ -224,12 +248,12 @@ public final class ClusterState {
 
     /** The member's recent dropouts. */
     public Stability stability(String name) {
-        return service(name).stability();
+        return servingHistory(name).stability();
     }
 
-    private ServingHistory service(String name) {
+    ServingHistory servingHistory(String name) {
         Integer position = positions.get(name);
-        return position == null ? ServingHistory.NONE : service.get(position);
+        return position == null ? ServingHistory.NONE : serving.get(position);
     }
 
     /** The members whose last successful scrape showed them leading. */
@@ -309,6 +333,10 @@ public final class ClusterState {
         return leader != null && leader.reachable(now);
     }
 
+    boolean commitsWithMajority(ObservedMember leader, Instant now) {
+        return leader.name().equals(proof.leader()) && majorityCommits(now);
+    }
+
     /** When the next fact expires if no reading arrives; {@link Instant#MAX} if none does. */
     public Instant nextExpiry(Instant now) {
         Instant next = Instants.earlierAfter(now, Instant.MAX, proof.until());
@@ -318,6 +346,11 @@ public final class ClusterState {
             }
         }
         return next;
+    }
+
+    /** Where followers connect only to their leader, every commit needs a majority. */
+    private Signal majorityIndex() {
+        return plan.catalogue().topology() == Topology.LEADER ? Signal.COMMIT_INDEX : Signal.MAJORITY_INDEX;
     }
 
     private static boolean majorityJoined(List<ObservedMember> members, Membership membership, Instant now) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
@@ -21,16 +22,19 @@ import org.jspecify.annotations.Nullable;
  * Any other member starts to serve only when it has no symptom at all.
  *
  * @param detachedSince since when every scrape has shown the member without a leader
- * @param unhealthySince since when it has failed its health checks
+ * @param unhealthySince since when it has failed its health or client checks
+ * @param rejectsWrites whether that failure concerns the writes of other members too, if this one leads
  */
 record ServingHistory(
         Serving serving,
         Stability stability,
         Progress progress,
+        Tenure tenure,
         @Nullable Instant detachedSince,
-        @Nullable Instant unhealthySince) {
+        @Nullable Instant unhealthySince,
+        boolean rejectsWrites) {
 
-    static final ServingHistory NONE = new ServingHistory(Serving.UNKNOWN, Stability.STABLE, Progress.NONE, null, null);
+    static final ServingHistory NONE = new ServingHistory(Serving.UNKNOWN, Stability.STABLE, Progress.NONE);
 
     /** A usual timeout of a client's request. */
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
@@ -40,6 +44,35 @@ record ServingHistory(
 
     private static final Set<Reason> DROPOUTS =
             EnumSet.of(Reason.CUT_OFF, Reason.STALLED, Reason.LAGGING, Reason.UNHEALTHY);
+
+    private ServingHistory(Serving serving, Stability stability, Progress progress) {
+        this(serving, stability, progress, Tenure.NONE, null, null, false);
+    }
+
+    /** Whether the member serves, and its latest scrape showed no symptom at all. */
+    boolean isSound() {
+        return serving.serves() && !showsFault();
+    }
+
+    /** Whether the latest scrape showed a symptom that a member which the agent merely cannot see would not have. */
+    boolean showsFault() {
+        return detachedSince != null
+                || (unhealthySince != null && !isLockedOut())
+                || (progress.late() && !progress.equals(Progress.STARTED));
+    }
+
+    boolean isAttached() {
+        return detachedSince == null;
+    }
+
+    /** For a leader: whether nothing shows that it cannot commit. */
+    boolean commits() {
+        return isAttached() && !progress.late() && !rejectsWrites;
+    }
+
+    private boolean isLockedOut() {
+        return serving.reason() == Reason.UNKNOWN && unhealthySince != null && !rejectsWrites;
+    }
 
     /** Returns the history after the member's latest reading, which the cluster state already contains. */
     ServingHistory with(ClusterState cluster, ObservedMember member, Instant now) {
@@ -51,30 +84,35 @@ record ServingHistory(
             return this;
         }
         Instant since = Objects.requireNonNullElse(member.failingSince(), now);
-        Serving next = become(symptoms.isDown() ? Reason.DOWN : Reason.UNKNOWN, since);
+        Serving next = become(symptoms.whyUnreachable(), since);
         boolean gone = member.reachability(now) == Reachability.REFUSED;
         Stability after = stability.withInterruption(!gone && (stability.interrupted() || serving.serves()));
-        return new ServingHistory(next, after, Progress.STARTED, null, null);
+        return new ServingHistory(next, after, Progress.STARTED);
     }
 
     private ServingHistory restarted(Instant now) {
         Serving starting = new Serving(Reason.STARTING, now);
-        return new ServingHistory(starting, Stability.STABLE, Progress.STARTED, null, null);
+        return new ServingHistory(starting, Stability.STABLE, Progress.STARTED);
     }
 
     private ServingHistory scraped(ClusterState cluster, ObservedMember member, Symptoms symptoms, Instant now) {
         Duration deadline = deadline(cluster.plan());
         MemberStatus.Connection probe = member.status().connection();
         boolean failsProbe = symptoms.failsProbe();
+        Tenure led = tenure.with(member, now);
+        boolean detached =
+                symptoms.isDetached() || (led.isOnProbation() && cluster.plan().needsLeader());
         ServingHistory observed = new ServingHistory(
                 serving,
                 stability,
                 progress.with(symptoms.index(), symptoms.wantedIndex(), now, deadline),
-                Instants.since(detachedSince, symptoms.isDetached(), now),
+                led,
+                Instants.since(detachedSince, detached, now),
                 Instants.since(
                         unhealthySince,
-                        failsProbe || symptoms.reportsFailure(),
-                        failsProbe && probe != null ? Instants.later(probe.at(), now.minus(PROBE_TIMEOUT)) : now));
+                        failsProbe || symptoms.reportsFailure() || symptoms.failedCheck() != null,
+                        failsProbe && probe != null ? Instants.later(probe.at(), now.minus(PROBE_TIMEOUT)) : now),
+                symptoms.rejectsWrites());
         Serving next = member.loadBalanced() ? become(Reason.UNKNOWN, now) : observed.evaluate(cluster, symptoms, now);
         // An alarm or a defragmentation does not come back by itself.
         boolean explained = member.status().alarmed() || member.signals().isTrue(Signal.DEFRAGMENTING);
@@ -82,7 +120,14 @@ record ServingHistory(
         Stability after = next.serves()
                 ? stability.serving(now)
                 : stability.withInterruption(stability.interrupted() || dropsOut);
-        return new ServingHistory(next, after, observed.progress, observed.detachedSince, observed.unhealthySince);
+        return new ServingHistory(
+                next,
+                after,
+                observed.progress,
+                led,
+                observed.detachedSince,
+                observed.unhealthySince,
+                observed.rejectsWrites);
     }
 
     private boolean hadStarted() {
@@ -126,12 +171,25 @@ record ServingHistory(
             boolean stalled = progress.isStalled(now, deadline(cluster.plan()));
             return new Serving(stalled ? Reason.STALLED : Reason.LAGGING, progress.targetAt());
         }
-        if (hasLasted(unhealthySince, PROBE_TIMEOUT, cluster, now)) {
+        if (hasLasted(unhealthySince, PROBE_TIMEOUT, cluster, now) && isConfirmed(symptoms)) {
+            if (symptoms.isLockedOut()) {
+                return new Serving(Reason.UNKNOWN, unhealthySince);
+            }
             // A member that is known to lag fails its health check for that reason.
             boolean explained = progress.late() && serving.fails() && serving.reason() != Reason.STARTING;
             return explained ? serving : new Serving(Reason.UNHEALTHY, unhealthySince);
         }
         return symptoms.isBehindChain() ? new Serving(Reason.LAGGING, now) : null;
+    }
+
+    /** A client check that timed out counts only when the next one has failed too. */
+    private boolean isConfirmed(Symptoms symptoms) {
+        ClientCheck check = symptoms.failedCheck();
+        return check == null
+                || unhealthySince == null
+                || symptoms.failsProbe()
+                || symptoms.reportsFailure()
+                || !check.at().isBefore(unhealthySince.minus(PROBE_TIMEOUT));
     }
 
     private static boolean hasLasted(@Nullable Instant since, Duration period, ClusterState cluster, Instant now) {

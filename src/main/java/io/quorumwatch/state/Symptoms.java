@@ -1,5 +1,7 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
@@ -8,11 +10,13 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What the latest scrapes show about one member's service, before any of it has lasted long enough to count. */
@@ -21,6 +25,16 @@ final class Symptoms {
     /** Failures that happen on the agent's side and say nothing about other clients. */
     private static final Set<ScrapeFailure> LOCAL_FAILURES =
             Set.of(ScrapeFailure.ACCESS, ScrapeFailure.DNS, ScrapeFailure.INTERNAL);
+
+    /** A failed scrape triggers a client check. Until its result is due, the previous one holds. */
+    private static final Duration RECHECK = Duration.ofSeconds(2);
+
+    /** Every client rejects such a certificate. */
+    private static final Pattern OUTSIDE_VALIDITY = Pattern.compile("^its certificate (has expired|is not valid yet)");
+
+    /** TLS errors that the agent's own settings can cause, while other clients connect. */
+    private static final Pattern DISTRUST = Pattern.compile(
+            "not signed by a trusted authority|does not match the host name|rejected the handshake|does not use TLS");
 
     private final ClusterState cluster;
     private final WatchPlan plan;
@@ -36,8 +50,23 @@ final class Symptoms {
         signals = member.signals();
     }
 
-    /** For an unreachable member: whether it is gone for others too. A refused connection alone may be a wrong port. */
-    boolean isDown() {
+    /** For a member whose scrapes fail. It is unknown unless something shows that clients fail too. */
+    Serving.Reason whyUnreachable() {
+        MemberReading latest = Objects.requireNonNull(member.latest());
+        Instant since = Objects.requireNonNullElse(member.failingSince(), now);
+        boolean awaited = now.isBefore(since.plus(RECHECK));
+        if (member.checks().stream()
+                .anyMatch(check -> check.passed() && (awaited || check.at().isAfter(since)))) {
+            return Serving.Reason.UNKNOWN;
+        }
+        if (latest.failure() == ScrapeFailure.TLS && mentions(OUTSIDE_VALIDITY, latest.error())) {
+            return Serving.Reason.UNHEALTHY;
+        }
+        return isDown() ? Serving.Reason.DOWN : Serving.Reason.UNKNOWN;
+    }
+
+    /** Whether it is gone for others too. A refused connection alone may be a wrong port. */
+    private boolean isDown() {
         List<ObservedMember> peers =
                 cluster.members().stream().filter(ObservedMember::up).toList();
         if (member.reachability(now) == Reachability.REFUSED) {
@@ -66,11 +95,14 @@ final class Symptoms {
 
     /** Whether the member has no working connection to a leader that has a majority. */
     boolean isDetached() {
+        if (signals.isTrue(Signal.LEADS) && cluster.commitsWithMajority(member, now)) {
+            return false;
+        }
         if (signals.isFalse(Signal.HEARS_LEADER) || isMajorityStopped() || followsNobody()) {
             return true;
         }
         // Link gauges can outlast a fault, so a passing health check overrules them.
-        if (!isInGroup() || Objects.equals(member.status().healthy(), true)) {
+        if (!isInGroup() || passesConsensusCheck(member)) {
             return false;
         }
         if (signals.isTrue(Signal.LEADS)) {
@@ -133,7 +165,57 @@ final class Symptoms {
         MemberStatus status = member.status();
         ScrapeFailure failure =
                 status.connection() == null ? null : status.connection().failure();
-        return Objects.equals(status.healthy(), false) || (failure != null && !LOCAL_FAILURES.contains(failure));
+        return (Objects.equals(status.healthy(), false) && !makesProgress())
+                || (failure != null && !LOCAL_FAILURES.contains(failure));
+    }
+
+    /** Whether new connections fail only because the agent and the member do not trust each other. */
+    boolean isLockedOut() {
+        MemberStatus.Connection probe = member.status().connection();
+        return probe != null
+                && probe.failure() == ScrapeFailure.TLS
+                && mentions(DISTRUST, probe.error())
+                && !reportsFailure();
+    }
+
+    /** The latest client check that failed. A read that only ran out of time does not count while the member makes progress. */
+    @Nullable
+    ClientCheck failedCheck() {
+        for (ClientCheck check : member.checks()) {
+            boolean slow = check.kind() == ClientCheck.Kind.READ && check.outcome() == ClientCheck.Outcome.TIMED_OUT;
+            if (check.failed() && !(slow && makesProgress())) {
+                return check;
+            }
+        }
+        return null;
+    }
+
+    /** Whether the member has a fault that, in a leader, stops the writes of all members. */
+    boolean rejectsWrites() {
+        ClientCheck check = failedCheck();
+        return (check != null && check.kind() != ClientCheck.Kind.CONNECT)
+                || member.status().alarmed()
+                || signals.isTrue(Signal.UNREADY);
+    }
+
+    static boolean failsCheck(ObservedMember member) {
+        return member.checks().stream().anyMatch(ClientCheck::failed);
+    }
+
+    /** Whether the latest request that needs a leader with a quorum succeeded. */
+    static boolean passesConsensusCheck(ObservedMember member) {
+        return !failsCheck(member)
+                && (Objects.equals(member.status().healthy(), true)
+                        || member.checks().stream()
+                                .anyMatch(check -> check.passed() && check.kind() != ClientCheck.Kind.CONNECT));
+    }
+
+    /** Whether it applied entries since its previous scrape. A follower whose leader does not hear it only receives, and serves nobody. */
+    private boolean makesProgress() {
+        ObservedMember leader = cluster.soleLeader(now);
+        return member.increase(Signal.APPLIED_INDEX) > 0
+                && leader != null
+                && (leader.equals(member) || Objects.equals(leader.linkTo(member), true));
     }
 
     /** Whether the member's own metrics or alarms say that clients cannot use it. */
@@ -179,6 +261,10 @@ final class Symptoms {
             wanted = leader.up() && committed > wanted ? committed : wanted;
         }
         return wanted;
+    }
+
+    private static boolean mentions(Pattern trouble, @Nullable String error) {
+        return error != null && trouble.matcher(error).find();
     }
 
     private boolean isInGroup() {

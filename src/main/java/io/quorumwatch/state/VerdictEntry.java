@@ -5,7 +5,6 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -33,10 +32,7 @@ public record VerdictEntry(
     static VerdictEntry after(@Nullable VerdictEntry before, Verdict next, @Nullable Instant expiresAt) {
         VerdictEntry known =
                 before == null ? new VerdictEntry(next, null, next.at(), null, false, false, null) : before;
-        // member-down is also ok while too few scrapes have failed.
-        boolean fine = Condition.MEMBER_DOWN.isOf(next)
-                ? next.state() == VerdictState.OK && next.text("failure") == null
-                : next.state() == VerdictState.OK || next.previous() == VerdictState.OK;
+        boolean fine = next.state() == VerdictState.OK || next.previous() == VerdictState.OK;
         return new VerdictEntry(
                 next,
                 known.firedAfter(next),

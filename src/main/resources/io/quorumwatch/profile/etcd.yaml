@@ -182,7 +182,6 @@ conditions:
     description: "Writes fail until the database is below its quota and the alarm is disarmed."
   corruption-alarm: {availability: not_ready, summary: "etcd rejects writes: the CORRUPT alarm is armed"}
   revision-diverged: {availability: not_ready}
-  no-serving-member: {availability: not_ready, clear-after: 5s}
   apply-stalled: {availability: affected}
 
 # Thresholds and pending periods follow the etcd mixin, except for file descriptors.

@@ -185,7 +185,7 @@ rules:
     value: unready
     above: 0
     # Patroni chooses another standby within loop_wait.
-    for: {warning: 12s, page: 25s}
+    for: {warning: 12s, page: 25s, clear-after: 5s}
     availability: not_ready
     summary: commits are blocked, because there is no synchronous standby
     description: With synchronous_mode_strict, every commit waits until a standby confirms it.

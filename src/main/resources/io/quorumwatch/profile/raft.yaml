@@ -21,4 +21,5 @@ conditions:
   commit-frozen: on
   member-hung: on
   member-not-serving: {clear-after: 5s}
+  no-serving-member: {clear-after: 5s}
   crash-loop: on

@@ -81,7 +81,7 @@ class ClusterLedgerTest {
         ledger.hear(Saying.unknown("not-seen").about("leader-churn").verdict(START, START));
         ledger.hear(Saying.unknown("no-signal").about("attestation-expiring").verdict(START, START));
         ClusterSnapshot view = ledger.snapshot(START);
-        assertThat(view.findings()).extracting(Verdict::condition).containsExactly("leader-absent", "leader-churn");
+        assertThat(view.findings()).extracting(Verdict::condition).containsExactly("leader-churn", "leader-multiple");
         assertThat(view.blindSpots()).containsExactly("attestation-expiring");
     }
 

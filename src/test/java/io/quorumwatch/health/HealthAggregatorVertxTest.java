@@ -56,6 +56,9 @@ class HealthAggregatorVertxTest {
         aggregator.interceptBus();
         await(vertx.deployVerticle(aggregator));
         await(aggregator.watch(List.of(ACME)));
+        ClusterState serving =
+                ClusterState.initial(ACME).with(Committee.look(3, 1, START).reading());
+        LocalChannel.states("acme").publisher(vertx.eventBus()).accept(serving);
     }
 
     @AfterEach
@@ -92,7 +95,7 @@ class HealthAggregatorVertxTest {
                 .isEmpty();
         clock.forward(Duration.ofSeconds(45));
         HealthReport stale = expect(report -> report.status() == HealthStatus.NOT_READY);
-        assertThat(stale.causes()).containsExactly("acme/leader");
+        assertThat(stale.causes()).containsExactly("acme/leader", "acme/service");
     }
 
     @Test
@@ -139,7 +142,7 @@ class HealthAggregatorVertxTest {
         WatchPlan lab = plan("lab");
         await(aggregator.watch(List.of(lab)));
         HealthReport changed = expect(report -> report.components().containsKey("lab/leader"));
-        assertThat(changed.components()).containsOnlyKeys("agent/loop", "lab/leader");
+        assertThat(changed.components()).containsOnlyKeys("agent/loop", "lab/leader", "lab/service");
     }
 
     @Test
@@ -157,8 +160,8 @@ class HealthAggregatorVertxTest {
         for (int change = 0; change < 2000; change++) {
             say(change % 2 == 0 ? Saying.firing(Severity.PAGE) : Saying.ok());
         }
-        say(Saying.firing(Severity.CRITICAL).about("leader-multiple"));
-        HealthReport last = expect(report -> report.components().toString().contains("leader-multiple"));
+        say(Saying.firing(Severity.CRITICAL).about("commit-frozen"));
+        HealthReport last = expect(report -> report.components().toString().contains("commit-frozen"));
         assertThat(last.status()).isEqualTo(HealthStatus.NOT_READY);
         assertThat(published.size()).isLessThan(1000);
     }
@@ -196,7 +199,7 @@ class HealthAggregatorVertxTest {
             assertThat(message.body()).isEqualTo(expected);
             assertThat(message.headers()).isEmpty();
         }
-        assertThat(clusters.verdicts("acme").verdicts()).containsExactly(firing, foreign);
+        assertThat(clusters.verdicts("acme").verdicts()).containsExactly(foreign, firing);
     }
 
     @Test

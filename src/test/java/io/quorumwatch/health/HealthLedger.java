@@ -4,9 +4,11 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.state.Service;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,9 +23,15 @@ public final class HealthLedger {
         health = new HealthState(identity, now);
     }
 
+    /** Expects a cluster that serves until {@link #service} says otherwise. */
     public void expect(ExpectedCluster cluster, Instant now) {
         health.expect(cluster, now);
+        service(cluster.name(), new Service(null, now), Duration.ofDays(1), now);
         tables.putIfAbsent(cluster.name(), VerdictTable.EMPTY);
+    }
+
+    void service(String cluster, Service service, Duration validity, Instant now) {
+        health.accept(cluster, service, validity, now);
     }
 
     void forget(String cluster) {

@@ -22,6 +22,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
+import io.quorumwatch.state.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HealthLedgerTest {
 
     private static final String LEADER = "acme/leader";
+    private static final String SERVICE = "acme/service";
 
     @Test
     void isNotReadyWhenNothingIsWatchedHoweverWellTheAgentIs() {
@@ -57,7 +59,7 @@ class HealthLedgerTest {
                 .shows(LEADER, NOT_READY, "not-looked-yet")
                 .at(60)
                 .saysSince(second(1), unknown("majority-unseen"))
-                .shows(LEADER, NOT_READY, "stale");
+                .shows(LEADER, AFFECTED, "majority-unseen");
     }
 
     @ParameterizedTest
@@ -67,13 +69,13 @@ class HealthLedgerTest {
     void isNotReadyWhileAConditionPages(Severity severity) {
         watching(Concern.LEADER)
                 .says(firing(severity))
-                .shows(LEADER, NOT_READY, "leader-absent")
+                .shows(LEADER, NOT_READY, "leader-multiple")
                 .aggregates(NOT_READY, LEADER);
     }
 
     @Test
     void isNotReadyAsSoonAsAnOutageWarns() {
-        watching(Concern.LEADER).says(firing(Severity.WARNING)).shows(LEADER, NOT_READY, "leader-absent");
+        watching(Concern.LEADER).says(firing(Severity.WARNING)).shows(LEADER, NOT_READY, "leader-multiple");
     }
 
     @ParameterizedTest
@@ -102,38 +104,41 @@ class HealthLedgerTest {
         watching(Concern.LEADER)
                 .says(firing(Severity.PAGE).about("crash-loop"))
                 .says(firing(Severity.WARNING))
-                .shows(LEADER, NOT_READY, "leader-absent");
+                .shows(LEADER, NOT_READY, "leader-multiple");
     }
 
     @Test
     void isAffectedIfTheEvidenceShowsThatTheClusterServes() {
         watching(Concern.LEADER)
-                .says(firing(Severity.PAGE).about("leader-multiple").with(Map.of(Figures.CLUSTER_SERVING, true)))
-                .shows(LEADER, AFFECTED, "leader-multiple");
+                .says(firing(Severity.PAGE).about("commit-frozen").with(Map.of(Figures.CLUSTER_SERVING, true)))
+                .shows(LEADER, AFFECTED, "commit-frozen");
     }
 
     @Test
     void isOnlyAffectedWhileASecondaryConditionIsUnknown() {
-        Saying secondary = unknown("majority-unseen").about("leader-multiple");
+        Saying secondary = unknown("majority-unseen").about("commit-frozen");
         watching(Concern.LEADER).says(secondary).at(600).says(ok()).shows(LEADER, AFFECTED, "majority-unseen");
     }
 
     @Test
-    void isNotReadyBeforeALeaderWasSeen() {
-        HealthScene scene = watching(Concern.LEADER).says(ok().about("leader-churn"));
-        scene.says(unknown("booting")).shows(LEADER, NOT_READY, "booting");
-        scene.at(2).says(unknown("leader-unknown")).shows(LEADER, NOT_READY, "not-looked-yet");
-        scene.at(4).says(pending()).shows(LEADER, NOT_READY, "leader-absent");
-        scene.at(6).says(ok()).isReady(LEADER);
+    void needsNoConditionForAnOutage() {
+        HealthScene scene = watching(Concern.LEADER).says(ok());
+        scene.ledger.service(
+                "acme", new Service(Service.Reason.NO_LEADER, second(0)), Duration.ofSeconds(10), second(0));
+
+        scene.isReady(LEADER).shows(SERVICE, NOT_READY, "no-leader").aggregates(NOT_READY, SERVICE);
+        assertThat(scene.component(SERVICE).details()).containsOnly(entry("state", "not-serving"));
     }
 
-    @Test
-    void isNotReadyWhenEveryMemberIsDown() {
-        Saying down = firing(Severity.WARNING).about("member-down");
-        HealthScene scene =
-                watching(Concern.LEADER).says(ok().about("member-down").on("b"));
-        scene.says(down.on("a")).shows(LEADER, AFFECTED, "member-down");
-        scene.says(down.on("b")).shows(LEADER, NOT_READY, "member-down");
+    @ParameterizedTest
+    @ValueSource(strings = {"leader-absent", "quorum-lost", "no-serving-member", "watcher-blind"})
+    void letsProofOfServiceOutrankAnExplanation(String condition) {
+        HealthScene scene = watching(Concern.LEADER).says(firing(Severity.PAGE).about(condition));
+        scene.shows(LEADER, AFFECTED, condition);
+
+        scene.ledger.service(
+                "acme", new Service(Service.Reason.CANNOT_SEE, second(0)), Duration.ofSeconds(10), second(0));
+        scene.shows(LEADER, NOT_READY, condition);
     }
 
     @Test
@@ -160,12 +165,12 @@ class HealthLedgerTest {
     /** Whoever asks an agent that has just begun shall not be told for a quarter of a minute that a dead cluster is ready. */
     @Test
     void isNotReadyWhileTheClusterHasNeverBeenSeenWithoutWhatIsAboutToPage() {
-        Saying lost = pending().severity(Severity.PAGE).about("quorum-lost").after(VerdictState.UNKNOWN);
+        Saying lost = pending().severity(Severity.PAGE).about("round-stall").after(VerdictState.UNKNOWN);
         watching(Concern.LEADER)
                 .says(lost)
-                .shows(LEADER, NOT_READY, "quorum-lost")
+                .shows(LEADER, NOT_READY, "round-stall")
                 .at(5)
-                .says(ok().about("quorum-lost"))
+                .says(ok().about("round-stall"))
                 .isReady(LEADER)
                 .at(9)
                 .says(lost)
@@ -186,10 +191,10 @@ class HealthLedgerTest {
     void namesTheLoudestConditionAndAmongEquallyLoudOnesTheLongest() {
         HealthScene scene = watching(Concern.LEADER).at(20);
         scene.saysSince(second(2), firing(Severity.WARNING).about("leader-churn"));
-        scene.saysSince(second(9), firing(Severity.PAGE).about("leader-absent"));
-        scene.shows(LEADER, NOT_READY, "leader-absent");
-        scene.saysSince(second(8), firing(Severity.PAGE).about("leader-multiple"));
+        scene.saysSince(second(9), firing(Severity.PAGE).about("leader-multiple"));
         scene.shows(LEADER, NOT_READY, "leader-multiple");
+        scene.saysSince(second(8), firing(Severity.PAGE).about("commit-frozen"));
+        scene.shows(LEADER, NOT_READY, "commit-frozen");
         scene.saysSince(second(12), firing(Severity.CRITICAL).about("history-diverging"));
         scene.shows(LEADER, NOT_READY, "history-diverging");
     }
@@ -210,7 +215,7 @@ class HealthLedgerTest {
     void showsTheFiguresOfAHealthyComponent() {
         HealthScene scene = watching(Concern.LEADER);
         scene.says(ok().with(Map.of("leader", "server-1")));
-        scene.says(ok().about("leader-multiple").with(Map.of("committee_size", 3)));
+        scene.says(ok().about("commit-frozen").with(Map.of("committee_size", 3)));
         scene.says(ok().about("leader-churn").on("server-1").with(Map.of("of_one_member", 1)));
         assertThat(scene.component(LEADER).details())
                 .containsOnly(entry("leader", "server-1"), entry("committee_size", 3));
@@ -223,36 +228,32 @@ class HealthLedgerTest {
         scene.at(25).saysSince(second(10), unknown("majority-unseen")).isReady(LEADER);
         scene.at(25.001).shows(LEADER, AFFECTED, "majority-unseen");
         scene.at(40).saysSince(second(10), unknown("majority-unseen"));
-        scene.at(54.999).shows(LEADER, AFFECTED, "majority-unseen");
-        scene.at(55).shows(LEADER, NOT_READY, "stale");
+        scene.at(55).shows(LEADER, AFFECTED, "majority-unseen");
         assertThat(scene.component(LEADER).details())
-                .containsOnly(entry("condition", "leader-absent"), entry("why", "majority-unseen"));
+                .containsOnly(entry("condition", "leader-multiple"), entry("why", "majority-unseen"));
     }
 
     @Test
-    void givesACommitteeThatBootsItsTimeAndNoMore() {
+    void isAffectedWhileNoMemberHasJoined() {
         HealthScene scene = watching(Concern.LEADER).says(ok()).at(1).says(unknown("booting"));
         scene.isReady(LEADER).aggregates(READY);
         scene.at(15).saysSince(second(1), unknown("booting")).isReady(LEADER);
         for (double second = 17; second < 121; second += 10) {
             scene.at(second).saysSince(second(1), unknown("booting")).shows(LEADER, AFFECTED, "booting");
         }
-        scene.at(120.999).shows(LEADER, AFFECTED, "booting");
-        scene.at(121).shows(LEADER, NOT_READY, "stale").aggregates(NOT_READY, LEADER);
+
         assertThat(scene.component(LEADER).details())
-                .containsOnly(entry("condition", "leader-absent"), entry("why", "booting"));
+                .containsOnly(entry("condition", "leader-multiple"), entry("why", "booting"));
         scene.at(122).says(ok()).isReady(LEADER);
     }
 
     @Test
-    void givesACommitteeAsMuchTimeToBootAsItsConfigurationSays() {
-        HealthScene scene = new HealthScene();
-        scene.ledger.expect(
-                new ExpectedCluster(
-                        "acme", Set.of(Concern.LEADER), true, HealthScene.MAXIMUM_AGE, Duration.ofSeconds(5)),
-                second(0));
-        scene.says(ok()).says(unknown("booting")).at(44).saysSince(second(0), unknown("booting"));
-        scene.shows(LEADER, AFFECTED, "booting").at(45).shows(LEADER, NOT_READY, "stale");
+    void letsProofExpireExceptWhileItIsPausedItself() {
+        HealthScene scene = watching(Concern.LEADER);
+        scene.ledger.service("acme", new Service(null, second(0)), Duration.ofSeconds(10), second(0));
+
+        scene.at(60).sleepsSince(5, 3).at(64.9).isReady(SERVICE);
+        scene.at(65.1).shows(SERVICE, NOT_READY, "stale");
     }
 
     @Test
@@ -276,7 +277,6 @@ class HealthLedgerTest {
         scene.isReady(LEADER);
         scene.at(614).says(ok()).isReady(LEADER);
         scene.at(616).shows(LEADER, AFFECTED, "majority-unseen");
-        scene.at(640).says(ok()).at(645).shows(LEADER, NOT_READY, "stale");
     }
 
     @Test
@@ -304,7 +304,6 @@ class HealthLedgerTest {
                 .says(unknown("paused").by(Concern.BOND).about("partition"))
                 .shows(LEADER, AFFECTED, "majority-unseen");
         scene.isReady("acme/bond");
-        scene.at(76).saysSince(second(10), unknown("majority-unseen")).shows(LEADER, NOT_READY, "stale");
     }
 
     @Test
@@ -350,11 +349,11 @@ class HealthLedgerTest {
     void neverResolvesWhatItDoesNotSee() {
         HealthScene scene = watching(Concern.LEADER).says(firing(Severity.PAGE).with(Map.of("looks", 9)));
         scene.at(3).says(unknown("majority-unseen").after(VerdictState.FIRING));
-        scene.shows(LEADER, NOT_READY, "leader-absent");
+        scene.shows(LEADER, NOT_READY, "leader-multiple");
         assertThat(scene.component(LEADER).details())
                 .containsEntry("looks", 9)
                 .containsEntry("not_seen_now", "majority-unseen");
-        scene.at(4).says(pending()).shows(LEADER, NOT_READY, "leader-absent");
+        scene.at(4).says(pending()).shows(LEADER, NOT_READY, "leader-multiple");
         scene.at(5).says(ok()).isReady(LEADER);
     }
 
@@ -362,7 +361,7 @@ class HealthLedgerTest {
     void believesAVerdictThatItFiredBeforeAlthoughNobodyHeardThat() {
         watching(Concern.LEADER)
                 .says(unknown("majority-unseen").after(VerdictState.FIRING).severity(Severity.PAGE))
-                .shows(LEADER, NOT_READY, "leader-absent");
+                .shows(LEADER, NOT_READY, "leader-multiple");
     }
 
     @ParameterizedTest
@@ -407,7 +406,7 @@ class HealthLedgerTest {
 
     @Test
     void keepsWhatFiresWhenItsJudgeFallsSilent() {
-        watching(Concern.LEADER).says(firing(Severity.PAGE)).at(600).shows(LEADER, NOT_READY, "leader-absent");
+        watching(Concern.LEADER).says(firing(Severity.PAGE)).at(600).shows(LEADER, NOT_READY, "leader-multiple");
     }
 
     @Test
@@ -433,7 +432,7 @@ class HealthLedgerTest {
         HealthScene scene = watching(Concern.LEADER).says(ok());
         scene.expects("lab", false, Concern.LEADER);
         scene.says(firing(Severity.CRITICAL).of("lab"));
-        scene.shows("lab/leader", NOT_READY, "leader-absent").aggregates(AFFECTED, "lab/leader");
+        scene.shows("lab/leader", NOT_READY, "leader-multiple").aggregates(AFFECTED, "lab/leader");
         scene.says(firing(Severity.PAGE)).aggregates(NOT_READY, LEADER);
     }
 
@@ -444,21 +443,21 @@ class HealthLedgerTest {
         scene.aggregates(NOT_READY, "lab/bond");
         scene.ledger.forget("lab");
         scene.aggregates(READY).says(firing(Severity.PAGE).of("lab").by(Concern.BOND));
-        assertThat(scene.aggregates(READY).report().components()).containsOnlyKeys(LEADER, "agent/loop");
+        assertThat(scene.aggregates(READY).report().components()).containsOnlyKeys(LEADER, SERVICE, "agent/loop");
     }
 
     @Test
     void keepsWhatItKnowsWhenAClusterIsDeclaredAgain() {
         HealthScene scene = watching(Concern.LEADER).says(firing(Severity.PAGE));
-        scene.at(9).expects("acme", true, Concern.LEADER).shows(LEADER, NOT_READY, "leader-absent");
-        scene.expects("acme", false, Concern.LEADER).shows(LEADER, NOT_READY, "leader-absent");
+        scene.at(9).expects("acme", true, Concern.LEADER).shows(LEADER, NOT_READY, "leader-multiple");
+        scene.expects("acme", false, Concern.LEADER).shows(LEADER, NOT_READY, "leader-multiple");
         scene.aggregates(AFFECTED, LEADER);
     }
 
     @Test
     void dropsTheComponentOfAJudgeThatIsNoLongerDeclared() {
         HealthScene scene = watching(Concern.LEADER, Concern.BOND).says(ok()).expects("acme", true, Concern.LEADER);
-        assertThat(scene.aggregates(READY).report().components()).containsOnlyKeys(LEADER, "agent/loop");
+        assertThat(scene.aggregates(READY).report().components()).containsOnlyKeys(LEADER, SERVICE, "agent/loop");
     }
 
     @Test
@@ -467,7 +466,7 @@ class HealthLedgerTest {
         scene.at(9).saysSince(second(2), firing(Severity.WARNING));
         assertThat(scene.component(LEADER).since()).isEqualTo(second(2));
         assertThat(scene.component(LEADER).judgedAt()).isEqualTo(second(9));
-        scene.at(12).saysSince(second(2), firing(Severity.PAGE).about("leader-multiple"));
+        scene.at(12).saysSince(second(2), firing(Severity.PAGE).about("commit-frozen"));
         assertThat(scene.component(LEADER).since()).isEqualTo(second(12));
     }
 

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Something that a judge says, spelt out only as far as a test cares; about {@code leader-absent} of {@code acme} unless told otherwise. */
+/** Something that a judge says, spelt out only as far as a test cares; about {@code leader-multiple} of {@code acme} unless told otherwise. */
 public record Saying(
         String watched,
         Concern concern,
@@ -24,7 +24,7 @@ public record Saying(
         return new Saying(
                 "acme",
                 Concern.LEADER,
-                "leader-absent",
+                "leader-multiple",
                 null,
                 VerdictState.OK,
                 VerdictState.OK,

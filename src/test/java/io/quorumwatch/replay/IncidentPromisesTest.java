@@ -72,7 +72,9 @@ class IncidentPromisesTest {
         Replay replay = new Replay(config.clusters(), PROFILES, Replay.Sight.ALL);
         Set<String> scraped = new HashSet<>();
         PinnedResults pinned = new PinnedResults();
+        ServicePromises promises = new ServicePromises(recording);
         replay.showHealth(change -> {
+            promises.add(change);
             pinned.add(change);
             if (change.status().healthy()) {
                 notReadySince.remove(change.watched());
@@ -92,6 +94,7 @@ class IncidentPromisesTest {
         });
         Map<String, EvaluationOracle> oracles = new HashMap<>();
         replay.showStates(state -> {
+            promises.add(state);
             oracles.computeIfAbsent(state.plan().watched(), name -> new EvaluationOracle(state.plan()))
                     .check(state);
             clusters.computeIfAbsent(state.plan().watched(), name -> new ClusterLedger(state.plan(), Instant.MIN))
@@ -115,12 +118,14 @@ class IncidentPromisesTest {
             }
             if (message instanceof Incident incident) {
                 check(incident);
+                promises.add(incident);
                 unchecked.add(incident);
             }
         });
         checkRestarts();
         assertThat(scraped).isNotEmpty();
         DataLossPromiseTest.checkRecording(recording, fired);
+        promises.verify();
         pinned.verify(recording);
     }
 

@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The firing conditions, incidents and health of one recording, compared with a golden file so that no change to them goes unnoticed. Set
+ * The firing conditions, incidents, impacts and health of one recording, compared with a golden file so that no change to them goes unnoticed. Set
  * UPDATE_GOLDEN to rewrite the files, and review their diff.
  */
 final class PinnedResults {
@@ -54,6 +54,12 @@ final class PinnedResults {
                     incident.watched() + " incident",
                     (incident.resolved() ? "resolved" : incident.severity().word()) + " " + cause.cause() + " "
                             + cause.subjects());
+            if (incident.impact() != null) {
+                add(
+                        incident.at(),
+                        incident.watched() + " impact",
+                        incident.impact().service().word());
+            }
         }
     }
 

@@ -136,7 +136,7 @@ class ClusterRoutesVertxTest {
         assertThat(cluster.getJsonObject("rounds").getInteger("participants")).isEqualTo(12);
         assertThat(cluster.getJsonArray("findings")).hasSize(1);
         JsonObject finding = cluster.getJsonArray("findings").getJsonObject(0);
-        assertThat(finding.getString("condition")).isEqualTo("leader-absent");
+        assertThat(finding.getString("condition")).isEqualTo("leader-multiple");
         assertThat(finding.getString("since")).isEqualTo("2026-05-01T12:00:00.000Z");
         assertThat(finding.getJsonObject("evidence").getInteger("looks")).isEqualTo(9);
         assertThat(cluster.getJsonArray("blind_spots")).isEqualTo(JsonArray.of("attestation-expiring"));

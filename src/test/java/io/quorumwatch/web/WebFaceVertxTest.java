@@ -123,7 +123,7 @@ class WebFaceVertxTest {
         assertThat(site.get("/health/acme/bond").statusCode()).isEqualTo(200);
         assertThat(site.get("/health/acme/leader").statusCode()).isEqualTo(503);
         JsonObject component = site.json("/health/acme/leader");
-        assertThat(component.getString("reason")).isEqualTo("leader-absent");
+        assertThat(component.getString("reason")).isEqualTo("leader-multiple");
         assertThat(component.getString("name")).isEqualTo("acme/leader");
         assertThat(site.get("/health/agent").statusCode()).isEqualTo(200);
         assertThat(site.get("/health/agent/loop").statusCode()).isEqualTo(200);

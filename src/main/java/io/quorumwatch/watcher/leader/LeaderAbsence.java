@@ -58,8 +58,11 @@ final class LeaderAbsence {
         // An unreachable leader still shows: followers hear it, or the log advances.
         boolean proven = Leaderless.heard(view, now) || now.isBefore(progressExpiry(view.plan()));
         UnknownReason blind = view.blind(now);
+
         if (!view.leaders(now).isEmpty() || (blind == null && proven) || HiddenLeader.isUnwatched(now, view)) {
-            findings.reportFalse(LEADER_ABSENT, null, evidence);
+            // Leaders that keep falling, and one that stalled followers only remember, do not end the absence.
+            boolean lacking = view.state().lacksLeader(now) && !now.isBefore(progressExpiry(view.plan()));
+            findings.reportSeen(lacking, LEADER_ABSENT, null, now, evidence);
             return;
         }
         boolean started = restored || view.state().hasServed();

@@ -5,8 +5,6 @@ import static io.quorumwatch.catalogue.Condition.MEMBER_NOT_SERVING;
 import static io.quorumwatch.catalogue.Condition.NO_SERVING_MEMBER;
 
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.MemberStatus;
-import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
@@ -15,6 +13,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
 import java.time.Duration;
@@ -37,10 +36,6 @@ final class ServingRules implements RaftRules.Part {
 
     /** Defragmentation blocks the apply loop by design; beyond this it counts as stuck. */
     private static final Duration MAX_DEFRAGMENTATION = Duration.ofMinutes(5);
-
-    /** Failures that happen on the agent's side and say nothing about other clients. */
-    private static final Set<ScrapeFailure> LOCAL_FAILURES =
-            Set.of(ScrapeFailure.ACCESS, ScrapeFailure.DNS, ScrapeFailure.INTERNAL);
 
     /** Committed entries have been waiting since a scrape that showed this applied index. */
     private record Backlog(double applied, boolean defragmenting, Instant since) {}
@@ -165,59 +160,37 @@ final class ServingRules implements RaftRules.Part {
         return backlog == null || reading.answeredAt().isBefore(backlog.since().plus(atLeast)) ? null : backlog.since();
     }
 
-    private void assessCluster(Instant now, ClusterView view, Findings findings) {
-        MemberView leader = view.singleLeader(now);
-        if (leader == null) {
-            assessWithoutLeader(now, view, findings);
+    /** Explains a missing proof of service by the members that fail, unless {@code leader-absent} or their own conditions do. */
+    private static void assessCluster(Instant now, ClusterView view, Findings findings) {
+        Service service = view.state().service(now);
+        boolean leaderless = service.reason() == Service.Reason.NO_LEADER || view.singleLeader(now) == null;
+        boolean mostUnwatched = view.unnamed() >= view.state().membership().majority();
+        if (!service.serves() && leaderless && !mostUnwatched && !anyStalled(now, view)) {
+            findings.reportUnknown(NO_SERVING_MEMBER, null, Followers.noLeader(now, view), Map::of);
             return;
         }
+        Instant since = Objects.requireNonNullElse(service.since(), now);
         Map<String, List<String>> failing = new TreeMap<>();
-        for (MemberView member : view.committee()) {
-            MemberReading reading = member.page();
-            if (reading != null && member.seen(now) && !member.learns()) {
-                String problem = problem(reading);
-                if (problem == null) {
-                    findings.reportFalse(NO_SERVING_MEMBER, null, Map::of);
-                    return;
-                }
-                failing.computeIfAbsent(problem, key -> new ArrayList<>()).add(member.name());
+        boolean explained = service.reason() == Service.Reason.BOOTING
+                || view.count(member -> member.seen(now) && member.signals().isTrue(Signal.UNREADY)) > 0;
+        for (MemberView member : service.ready() || explained ? List.<MemberView>of() : view.committee()) {
+            Serving serving = view.state().serving(member.name(), now);
+            if (member.seen(now) && !member.learns() && serving.fails() && !hasOwnCondition(member, serving)) {
+                failing.computeIfAbsent(serving.label().replace('-', '_'), key -> new ArrayList<>())
+                        .add(member.name());
             }
         }
-        findings.reportTrue(NO_SERVING_MEMBER, null, now, () -> new TreeMap<>(failing));
+        findings.reportSeen(!failing.isEmpty(), NO_SERVING_MEMBER, null, since, () -> new TreeMap<>(failing));
     }
 
-    /** A stalled member goes on reporting the leader that it last heard, which hides the outage from {@code leader-absent}. */
-    private static void assessWithoutLeader(Instant now, ClusterView view, Findings findings) {
-        Map<String, List<String>> failing = new TreeMap<>();
-        boolean allFail = view.unnamed() == 0;
-        for (MemberView member : view.committee()) {
-            Serving serving = view.state().serving(member.name(), now);
-            allFail &= serving.fails();
-            failing.computeIfAbsent(serving.label().replace('-', '_'), key -> new ArrayList<>())
-                    .add(member.name());
-        }
-        if (allFail && failing.containsKey(Serving.Reason.STALLED.word())) {
-            findings.reportTrue(NO_SERVING_MEMBER, null, now, () -> new TreeMap<>(failing));
-        } else {
-            findings.reportUnknown(NO_SERVING_MEMBER, null, Followers.noLeader(now, view), Map::of);
-        }
+    /** Stalled members go on naming the leader that they last heard, which delays {@code leader-absent}. */
+    private static boolean anyStalled(Instant now, ClusterView view) {
+        return view.count(member -> view.state().serving(member.name(), now).reason() == Serving.Reason.STALLED) > 0;
     }
 
-    /** The evidence key for why the member fails its clients; null if nothing says that it does. Alarms have their own conditions. */
-    private @Nullable String problem(MemberReading reading) {
-        MemberStatus status = reading.status();
-        if (stalledSince(reading, MIN_STALL) != null) {
-            return reading.signals().isTrue(Signal.DEFRAGMENTING) ? "defragmenting" : "stalled";
-        }
-        ScrapeFailure failure =
-                status.connection() == null ? null : status.connection().failure();
-        // A member list proves that the client port accepted the probe, whatever the estimate says.
-        boolean listenerFull = status.members() == null && reading.signals().get(Signal.CONNECTION_HEADROOM) <= 0;
-        if (listenerFull || (failure != null && !LOCAL_FAILURES.contains(failure))) {
-            return "not_accepting";
-        }
-        boolean alarmed = status.alarms() != null && !status.alarms().isEmpty();
-        boolean unhealthy = Boolean.FALSE.equals(status.healthy()) && !alarmed;
-        return unhealthy || reading.signals().isFalse(Signal.HEARS_LEADER) ? "unhealthy" : null;
+    private static boolean hasOwnCondition(MemberView member, Serving serving) {
+        return serving.reason() == Serving.Reason.STARTING
+                || member.observed().status().alarmed()
+                || member.signals().isTrue(Signal.DEGRADED);
     }
 }

@@ -1,0 +1,70 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Word;
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether clients can use a cluster: serving, not serving or unknown. Health, impact and restart advice all read this answer.
+ *
+ * @param reason why there is no proof that it serves; null while there is
+ * @param since when the proof began or ended; null before the first scrape
+ */
+public record Service(@Nullable Reason reason, @Nullable Instant since) {
+
+    /** A cluster that has not been scraped. */
+    public static final Service NOT_SCRAPED = new Service(Reason.NOT_SCRAPED, null);
+
+    /** Why a cluster is not known to serve. */
+    public enum Reason implements Word {
+        /** It served until a moment ago, and an election may be under way. */
+        UNCONFIRMED(false),
+        /** Monitoring has only just begun. */
+        NOT_SCRAPED(false),
+        /** The members that the agent cannot see are enough to serve. */
+        CANNOT_SEE(false),
+        /** It has not served since monitoring began, and its members are starting. */
+        BOOTING(true),
+        /** No leader has a quorum, or none stays in office. */
+        NO_LEADER(true),
+        /** There is a leader, but the write check fails. */
+        WRITES_FAILING(true),
+        /** Every member fails its clients, or the leader cannot commit. */
+        MEMBERS_FAILING(true);
+
+        private final boolean provesOutage;
+
+        Reason(boolean provesOutage) {
+            this.provesOutage = provesOutage;
+        }
+
+        @Override
+        public String word() {
+            return this == NOT_SCRAPED
+                    ? UnknownReason.NOT_LOOKED_YET.word()
+                    : name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Whether the latest scrapes prove that it serves. */
+    public boolean serves() {
+        return reason == null;
+    }
+
+    /** Whether it is proven not to serve. */
+    public boolean fails() {
+        return reason != null && reason.provesOutage;
+    }
+
+    /** Whether it serves, or has been without proof for less time than an election takes. */
+    public boolean ready() {
+        return reason == null || reason == Reason.UNCONFIRMED;
+    }
+
+    /** {@code serving}, {@code not-serving} or {@code unknown}. */
+    public String state() {
+        return serves() ? Serving.SERVING : fails() ? "not-serving" : "unknown";
+    }
+}

@@ -1,0 +1,164 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.Service.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/** What the latest readings of all members show about a cluster's service. {@link ServiceHistory} adds the time. */
+final class ServiceEvidence {
+
+    /** How well the readings show that the cluster serves. */
+    enum Proof {
+        NONE,
+        /** Followers name a leader that the agent has just lost. They may only not have noticed yet. */
+        HEARSAY,
+        PROVEN
+    }
+
+    private final ClusterState cluster;
+    private final WatchPlan plan;
+    private final Membership membership;
+    private final Instant now;
+
+    ServiceEvidence(ClusterState cluster, Instant now) {
+        this.cluster = cluster;
+        this.now = now;
+        plan = cluster.plan();
+        membership = cluster.membership();
+    }
+
+    /** Proof is a member without any symptom and, where the system needs them, with a leader that can commit and a quorum. */
+    Proof proof() {
+        Proof best = Proof.NONE;
+        for (ObservedMember member : cluster.members()) {
+            if (servesClients(member) && isCurrent(member) && history(member).isSound()) {
+                Proof own = plan.needsLeader() ? proofThrough(member) : Proof.PROVEN;
+                if (own == Proof.PROVEN) {
+                    return own;
+                }
+                best = own == Proof.HEARSAY ? own : best;
+            }
+        }
+        return best;
+    }
+
+    private Proof proofThrough(ObservedMember member) {
+        boolean advances = member.up()
+                && (member.increase(Signal.COMMIT_INDEX) > 0 || member.increase(Signal.ROUNDS_FINALIZED) > 0);
+        boolean active = advances || Symptoms.passesConsensusCheck(member);
+        if (!hasQuorum(member)) {
+            return Proof.NONE;
+        }
+        List<ObservedMember> leaders =
+                cluster.claimants().stream().filter(this::isCurrent).toList();
+        if (!leaders.isEmpty()) {
+            return leaders.stream().anyMatch(leader -> canCommit(leader, active)) ? Proof.PROVEN : Proof.NONE;
+        }
+        ObservedMember last = cluster.lastLeader();
+        boolean follows = advances || member.signals().isTrue(Signal.HEARS_LEADER);
+        if (!follows || !leaderMayBeUnseen() || (last != null && hasPrimary() && Symptoms.failsCheck(last))) {
+            return Proof.NONE;
+        }
+        Instant lost = last == null || advances ? null : last.failingSince();
+        return lost != null
+                        && now.isBefore(lost.plus(plan.terms().electionTimeout().multipliedBy(2)))
+                ? Proof.HEARSAY
+                : Proof.PROVEN;
+    }
+
+    /** An elected leader that fails only its own clients still commits for those of its followers. A primary is the only way to write. */
+    private boolean canCommit(ObservedMember leader, boolean followerIsActive) {
+        ServingHistory history = history(leader);
+        return hasPrimary() ? history.isSound() : history.commits() || (followerIsActive && history.isAttached());
+    }
+
+    private boolean hasQuorum(ObservedMember witness) {
+        if (!plan.needsQuorum() || cluster.majorityCommits(now)) {
+            return true;
+        }
+        int lost = 0;
+        for (ObservedMember member : cluster.members()) {
+            boolean down = history(member).serving().reason() == Serving.Reason.DOWN;
+            if (down && membership.voters().contains(member.name()) && !Objects.equals(witness.linkTo(member), true)) {
+                lost++;
+            }
+        }
+        return membership.votes() - lost >= membership.majority();
+    }
+
+    private boolean leaderMayBeUnseen() {
+        return membership.size() > membership.group().size()
+                || members().stream()
+                        .anyMatch(member ->
+                                !isCurrent(member) || !member.signals().has(Signal.LEADS));
+    }
+
+    boolean lacksLeader() {
+        return !leaderMayBeUnseen()
+                && cluster.claimants().stream()
+                        .allMatch(leader -> history(leader).tenure().isOnProbation());
+    }
+
+    /** Whether any member's readiness is 200. */
+    boolean anyMemberServes() {
+        return members().stream()
+                .anyMatch(member -> cluster.serving(member.name(), now).serves());
+    }
+
+    /** Why there is no proof. It is an outage only if the members that the agent cannot see are too few to serve. */
+    Reason reason() {
+        List<ObservedMember> members = members();
+        long unseen = membership.votes()
+                - membership.voters().size()
+                + members.stream().filter(this::isUnseen).count();
+        if (members.isEmpty() || unseen >= (plan.needsQuorum() ? membership.majority() : 1)) {
+            return Reason.CANNOT_SEE;
+        }
+        if (!cluster.hasServed()
+                && members.stream().anyMatch(member -> history(member).serving().reason() == Serving.Reason.STARTING)) {
+            return Reason.BOOTING;
+        }
+        if (plan.needsLeader()
+                && cluster.claimants().stream()
+                        .noneMatch(
+                                leader -> isCurrent(leader) && history(leader).isAttached())) {
+            return Reason.NO_LEADER;
+        }
+        boolean writesFail = members.stream()
+                .flatMap(member -> member.checks().stream())
+                .anyMatch(check -> check.kind() == ClientCheck.Kind.WRITE && check.failed());
+        return writesFail ? Reason.WRITES_FAILING : Reason.MEMBERS_FAILING;
+    }
+
+    private boolean isUnseen(ObservedMember member) {
+        return cluster.serving(member.name(), now).reason() == Serving.Reason.UNKNOWN
+                && !history(member).showsFault();
+    }
+
+    private List<ObservedMember> members() {
+        return cluster.members().stream().filter(this::servesClients).toList();
+    }
+
+    /** Members outside the group, such as zipnet's aggregator, are its clients. */
+    private boolean servesClients(ObservedMember member) {
+        return membership.group().isEmpty() || membership.group().contains(member.name());
+    }
+
+    /** A scrape or two that time out leave the previous one in force. */
+    private boolean isCurrent(ObservedMember member) {
+        return member.reachable(now);
+    }
+
+    private boolean hasPrimary() {
+        return plan.catalogue().topology() == Topology.EXTERNAL;
+    }
+
+    private ServingHistory history(ObservedMember member) {
+        return cluster.servingHistory(member.name());
+    }
+}
