@@ -47,6 +47,7 @@ public enum Condition implements ConditionSpec {
     BOND_FLAPPING(Concern.BOND, AT_ONCE, null, "{term:links} are flapping", "Split-brain"),
     QUORUM_LOST(Concern.BOND, null, seconds(15), "the {term:cluster} has lost quorum", "Quorum loss"),
     QUORUM_MARGIN(Concern.BOND, seconds(30), null, "one more failure would lose quorum", "Quorum loss"),
+    VOTER_UNWATCHED(Concern.BOND, seconds(30), null, "a voter is not watched", "Quorum loss"),
 
     HISTORY_REWRITTEN(
             Concern.RAFT, null, AT_ONCE, Severity.CRITICAL, "committed entries were lost or skipped", "Lost data"),

@@ -59,6 +59,8 @@ public final class Explanation {
             case QUORUM_MARGIN ->
                 "The {term:cluster} has quorum, but cannot tolerate another failure. Do not restart a "
                         + "running {term:member}.";
+            case VOTER_UNWATCHED ->
+                "The {term:cluster} lists a voter that is not in the agent's configuration, so its faults go unnoticed.";
             case HISTORY_REWRITTEN ->
                 "A {term:member}'s {term:index} decreased without a restart, or {term:followers} were ahead "
                         + "of their {term:leader} in {raft-readings} consecutive scrapes.";

@@ -46,6 +46,11 @@ final class ClusterText {
                         ? "no agent has current data"
                         : members.path("up").asInt() + " of "
                                 + members.path("total").asInt() + " members up");
+        int unwatched = cluster.path("unwatched_voters").asInt();
+        if (unwatched > 0) {
+            int votes = cluster.path("votes").asInt();
+            facts.add((votes - unwatched) + " of " + votes + " voters watched");
+        }
         List<String> leaders = new ArrayList<>();
         cluster.path("leaders").forEach(leader -> leaders.add(leader.asText()));
         if (!leaders.isEmpty()) {
@@ -58,7 +63,11 @@ final class ClusterText {
                 + cluster.path("name").asText() + "  " + String.join(", ", facts));
         cluster.path("serving").properties().forEach(member -> {
             String state = member.getValue().path("state").asText();
-            if (!state.equals("serving")) {
+            if (cluster.path("removed")
+                    .valueStream()
+                    .anyMatch(name -> name.asText().equals(member.getKey()))) {
+                out.println("    " + member.getKey() + " was removed from the cluster");
+            } else if (!state.equals("serving")) {
                 out.println("    " + member.getKey()
                         + (state.equals("unknown")
                                 ? " may not be serving"

@@ -142,8 +142,9 @@ public final class ClusterHistory {
      * that is linked to as many peers as it counts does not count the member that it lacks.
      */
     public @Nullable Boolean isRemoved(MemberHistory history) {
-        if (!plan.catalogue().has("membership-list")) {
-            return false;
+        boolean unlisted = state.membership().removed().contains(history.name());
+        if (unlisted || !plan.catalogue().has("membership-list")) {
+            return unlisted;
         }
         ObservedMember member = history.observed();
         List<String> names = leaders();

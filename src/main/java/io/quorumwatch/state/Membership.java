@@ -3,7 +3,9 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +29,8 @@ import java.util.stream.Collectors;
  * @param unconfirmed how many of the votes are known only from metrics, and may belong to learners
  * @param listed whether the cluster's own member list is known
  * @param majority the number of votes that a quorum needs
+ * @param removed the configured members that do not respond and that the cluster no longer lists, sorted
+ * @param unwatched the listed voters that have started and that no configured member stands for
  */
 public record Membership(
         Set<String> group,
@@ -36,12 +40,29 @@ public record Membership(
         int votes,
         int unconfirmed,
         boolean listed,
-        int majority) {
+        int majority,
+        List<String> removed,
+        List<MemberStatus.Peer> unwatched) {
 
     public Membership {
         group = Set.copyOf(group);
         voters = Set.copyOf(voters);
         duplicates = Map.copyOf(duplicates);
+        removed = List.copyOf(removed);
+        unwatched = List.copyOf(unwatched);
+    }
+
+    /** A group without a member list. */
+    public Membership(
+            Set<String> group,
+            Set<String> voters,
+            Map<String, String> duplicates,
+            int size,
+            int votes,
+            int unconfirmed,
+            boolean listed,
+            int majority) {
+        this(group, voters, duplicates, size, votes, unconfirmed, listed, majority, List.of(), List.of());
     }
 
     /** A group whose quorum is a majority of its votes. */
@@ -111,6 +132,8 @@ public record Membership(
         return members.stream()
                 .filter(member -> !reportedIds(member.status()).isEmpty())
                 .max(Comparator.comparing(ObservedMember::up)
+                        // When none responds, the last one to stop had the latest list.
+                        .thenComparing(member -> Objects.requireNonNullElse(member.failingSince(), Instant.MIN))
                         .thenComparingLong(member -> reportedIds(member.status()).stream()
                                 .filter(responding::contains)
                                 .count())
@@ -138,16 +161,33 @@ public record Membership(
             }
         }
         Set<String> group = names(members, member -> plan.inCommittee(member.name()) || voters.contains(member.name()));
-        int unwatched = voterIds.size() - voters.size();
+        int missing = voterIds.size() - voters.size();
+        // Where an external store elects the leader, the list shows who runs, not who belongs.
+        Set<String> removed = names(
+                members,
+                member -> plan.catalogue().topology() != Topology.EXTERNAL
+                        && group.contains(member.name())
+                        && !member.up()
+                        && member.identity() != null
+                        && list.stream()
+                                .noneMatch(peer -> peer.id().equals(member.identity())
+                                        || peer.name().equals(member.name())));
+        List<MemberStatus.Peer> unwatched = list.stream()
+                .filter(peer -> !peer.learner() && peer.started() && !voters.contains(peer.name()))
+                .filter(peer -> members.stream().noneMatch(member -> peer.id().equals(member.identity())))
+                .toList();
         return new Membership(
                 group,
                 voters,
                 duplicates,
-                group.size() + unwatched,
+                group.size() + missing,
                 voterIds.size(),
                 0,
                 true,
-                quorum(plan, voterIds.size()));
+                quorum(plan, voterIds.size()),
+                removed.stream().sorted().toList(),
+                // More candidates than missing voters: some are members that have never responded.
+                unwatched.size() > missing ? List.of() : unwatched);
     }
 
     private static Membership fromMetrics(

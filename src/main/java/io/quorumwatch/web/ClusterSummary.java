@@ -56,6 +56,10 @@ public final class ClusterSummary {
                 .put(SERVING, new JsonObject(cluster.state().servingJson(cluster.at())))
                 .put("findings", byState(findings))
                 .put("votes", cluster.votes())
+                .put(
+                        "unwatched_voters",
+                        cluster.state().membership().unwatched().size())
+                .put("removed", new JsonArray(cluster.state().membership().removed()))
                 .put("quorum_lost", findings.stream().anyMatch(ClusterSummary::isQuorumLoss))
                 .put("failure_tolerance", cluster.figure(Condition.QUORUM_MARGIN, Figures.FAILURE_TOLERANCE));
     }

@@ -38,8 +38,8 @@ remedies:
   member-stopped.removed:
     - step:
         - >-
-          {start}. Autopilot has removed it from the Raft configuration, and adds it again when it rejoins. If it was retired, take it out of
-          the agent's configuration.
+          {member} was removed from the Raft configuration. If it was retired, take it out of the agent's configuration. Autopilot also
+          removes a server that has failed, and adds it again when it returns; in that case, {start}.
         - *rejoin-age
   member-never-joined: &join >-
     Check `retry_join`, `bootstrap_expect`, the datacenter and the gossip key of {member}. Only if `consul members` does not list it as alive

@@ -259,8 +259,9 @@ remedies:
         Then run `etcdctl member add {member} --learner --peer-urls=PEER_URL`, move its data directory aside, and start it on {host} with an
         empty data directory and the printed settings. Repeat `etcdctl member promote ID` until it succeeds, before you add another member.
     - >-
-      {member} is no longer a member and cannot rejoin with its old data. Keep its data directory until the cluster is healthy. To add it
-      back, as after --force-new-cluster, first finish adding any other member: start it and repeat `etcdctl member promote ID` until it
+      {member} is no longer a member and cannot rejoin with its old data. If that was intended, take it out of the agent's
+      configuration. Otherwise keep its data directory. To add it back, as after --force-new-cluster,
+      first finish adding any other member: start it and repeat `etcdctl member promote ID` until it
       succeeds. Only when `etcdctl endpoint health --cluster` succeeds, run `etcdctl member add {member} --learner --peer-urls=PEER_URL`,
       start it on a new data directory with the printed settings, and promote it too.
   member-stopped:

@@ -106,6 +106,7 @@ restart:
     - mosaik_groups_raft_elections
 
 conditions:
+  voter-unwatched: off
   # Without a round period nothing says how soon work is due.
   commit-frozen: {warning: 30s}
   catalog-shift: on

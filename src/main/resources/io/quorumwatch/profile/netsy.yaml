@@ -145,6 +145,7 @@ conditions:
     warning: 2m
     summary: The number of nodes registered with the Elector differs from the cluster size
     description: The Elector computes the majority for an election from the registered nodes.
+  voter-unwatched: off
   elector-absent: on
   elector-multiple: on
   # Netsy counts neither heartbeats nor pending writes.

@@ -30,8 +30,8 @@ remedies:
       step: [*sides, *majority]
     - step: [*sides, "Do not restart any server, because that does not reconnect them."]
   member-stopped.removed: >-
-    {start}. Autopilot has removed it from the Raft configuration, and adds it again when it rejoins. If it was retired, take it out of the
-    agent's configuration.
+    {member} was removed from the Raft configuration. If it was retired, take it out of the agent's configuration. Autopilot also removes a
+    server that has failed, and adds it again when it returns; in that case, {start}.
   member-never-joined: &join >-
     Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. Only if `nomad server members` does not list it as alive
     and `nomad agent-info` against {member} shows last_log_index = 0, run `nomad operator raft list-peers && nomad server join {host}` against

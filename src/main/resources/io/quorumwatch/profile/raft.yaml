@@ -4,6 +4,9 @@ extends: base
 charts:
   lag: {title: Entries behind the leader, computed: lag}
 
+restart-advice:
+  ignore: [voter-unwatched]
+
 conditions:
   leader-absent: on
   leader-multiple: on
@@ -14,6 +17,7 @@ conditions:
   bond-flapping: on
   quorum-lost: on
   quorum-margin: on
+  voter-unwatched: on
   history-rewritten: on
   history-diverging: on
   member-lagging: on

@@ -955,6 +955,8 @@ components:
           type: object
           properties: {firing: {type: integer}, pending: {type: integer}, unknown: {type: integer}}
         votes: {type: integer, description: Expected number of voters; 0 for systems without consensus.}
+        unwatched_voters: {type: integer, description: Listed voters that are not configured.}
+        removed: {type: array, items: {type: string}, description: Configured members that the cluster no longer lists.}
         quorum_lost: {type: boolean, description: Whether no connected group of voters has a majority.}
         failure_tolerance: {type: [integer, "null"], description: Number of further member failures that the cluster tolerates.}
         serving: {type: object, description: Each member's serving state., additionalProperties: {$ref: "#/components/schemas/Serving"}}
@@ -975,6 +977,8 @@ components:
         looked: {type: boolean}
         leaders: {type: array, items: {type: string}}
         votes: {type: integer}
+        unwatched_voters: {type: integer}
+        removed: {type: array, items: {type: string}}
         quorum_lost: {type: boolean}
         failure_tolerance: {type: [integer, "null"]}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}

@@ -22,6 +22,7 @@ final class MembershipDiagnosis implements Diagnosis {
 
     private static final String NOT_STARTED = "voter-not-started";
     private static final String UNMONITORED = "unmonitored-member-down";
+    private static final String OUTDATED = "configuration-outdated";
     private static final String DUPLICATE = "duplicate-address";
 
     @Override
@@ -32,6 +33,15 @@ final class MembershipDiagnosis implements Diagnosis {
         List<Hypothesis> hypotheses = new ArrayList<>();
         if (state.membership().votes() <= state.membership().voters().size()) {
             return hypotheses;
+        }
+        if (isOutdated(state)) {
+            List<String> voters = state.membership().unwatched().stream()
+                    .map(MemberStatus.Peer::name)
+                    .toList();
+            Step step = Step.of(OUTDATED)
+                    .with("voters", voters)
+                    .with("removed", state.membership().removed());
+            hypotheses.add(new Hypothesis(OUTDATED, null, List.of(outdated(state)), List.of(), List.of(), () -> step));
         }
         List<Fact> duplicates = new ArrayList<>();
         new TreeMap<>(state.membership().duplicates()).forEach((duplicate, original) -> {
@@ -57,6 +67,28 @@ final class MembershipDiagnosis implements Diagnosis {
                                 .noneMatch(member -> member.links().getOrDefault(id, false)))
                 .forEach(id -> hypotheses.add(missing(file, responding, id, duplicates)));
         return hypotheses;
+    }
+
+    /** The last member of a replaced cluster cannot report its own removal, so it looks stopped. */
+    @Override
+    public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
+        return other.cause().equals(Cause.MEMBER_STOPPED) && isOutdated(file.state())
+                ? List.of(outdated(file.state()))
+                : List.of();
+    }
+
+    private static boolean isOutdated(ClusterState state) {
+        return !state.membership().removed().isEmpty()
+                && state.membership().unwatched().size() >= state.membership().majority()
+                && state.members().stream().noneMatch(ObservedMember::up);
+    }
+
+    private static Fact outdated(ClusterState state) {
+        return new Fact(
+                Truth.TRUE,
+                () -> "in the last member list, "
+                        + state.membership().unwatched().size() + " of "
+                        + state.membership().votes() + " voters were not watched");
     }
 
     private static Stream<String> possibleVoters(ObservedMember member) {

@@ -5,6 +5,7 @@ import static io.quorumwatch.catalogue.Condition.BOND_MISSING;
 import static io.quorumwatch.catalogue.Condition.PARTITION;
 import static io.quorumwatch.catalogue.Condition.QUORUM_LOST;
 import static io.quorumwatch.catalogue.Condition.QUORUM_MARGIN;
+import static io.quorumwatch.catalogue.Condition.VOTER_UNWATCHED;
 
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
@@ -20,6 +21,7 @@ import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.MemberView.Sight;
 import io.quorumwatch.judge.Rules;
+import io.quorumwatch.state.Membership;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.HashSet;
@@ -100,6 +102,20 @@ public final class BondRules implements Rules {
         }
         assessPartition(now, view, shape, hidden, findings);
         assessQuorum(now, view, shape.ofVoters(), findings);
+        assessRoster(now, view.state().membership(), findings);
+    }
+
+    /** A {@code committee-size} above the configured members says that some voters are left out on purpose. */
+    private void assessRoster(Instant now, Membership membership, Findings findings) {
+        if (!membership.listed() || plan.timing(VOTER_UNWATCHED) == null) {
+            return;
+        }
+        int size = plan.terms().committeeSize();
+        boolean intended = plan.saysCommitteeSize() && size > membership.group().size() && size >= membership.votes();
+        List<String> voters = membership.unwatched().stream()
+                .map(peer -> peer.name() + (peer.peerUrl() == null ? "" : " (peer URL " + peer.peerUrl() + ")"))
+                .toList();
+        findings.reportSeen(!voters.isEmpty() && !intended, VOTER_UNWATCHED, null, now, () -> Map.of("voters", voters));
     }
 
     private void assessMember(

@@ -94,9 +94,16 @@ causes:
     summary: The members have lost a voter that the agent does not monitor.
     explains: *unmonitored
     remedy: Find the member {detail.id}, start it if it is down, and make sure that the agent's configuration or discovery lists it.
+  configuration-outdated:
+    summary: Members were replaced, and the agent watches none of the new ones.
+    explains: [member-down, watcher-blind, voter-unwatched, member-not-serving, connectivity, leadership, progress]
+    before: member-stopped
+    remedy: >-
+      The {term:cluster} may be serving through {detail.voters}. Check its member list there, and put those members in the agent's
+      configuration, or follow the list with `discover.member-list`. It has removed {detail.removed}.
   duplicate-address:
     summary: Two configured addresses lead to the same member, so another member is not monitored.
-    explains: [quorum-margin, watcher-blind]
+    explains: [quorum-margin, watcher-blind, voter-unwatched]
     remedy: Correct the address of {member} or {detail.original} in the agent's configuration.
   split-at-start:
     summary: The members did not all connect when they started, and may have elected several leaders.
@@ -177,6 +184,9 @@ remedies:
   planned-work.exceeded: Ask the operator who is working on {detail.target} whether this is expected, and investigate the other causes meanwhile.
   wrong-group.configured: Correct the parameter `group` of {cluster} (now {parameter.group}), or leave it out so that the group is detected.
   member-stopped.unconfirmed: Check that {url} is the right address for {member}. If it is, {start}.
+  voter-unwatched: >-
+    Add {detail.voters} to the members of {cluster} in the agent's configuration, or follow the member list with `discover.member-list`.
+    If you leave voters out on purpose, set the parameter committee-size.
   member-stopped.removed: Take {member} out of the agent's configuration, because it is no longer in the {term:cluster}.
   member-stopped.recovered: If the stop was not planned, {exit-log}.
   member-frozen.unreachable:
