@@ -926,6 +926,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: several committees in one universe are affected at once{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'Two or more committees in one universe were affected within 60 seconds. Check shared infrastructure first: relays, discovery and the network. Their own pages are inhibited in the meantime. Check what the affected clusters share: relays, the DHT and the network. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+      - alert: QuorumwatchVoterUnwatched
+        expr: quorumwatch:condition_firing:alerting{condition="voter-unwatched"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: a voter is not watched{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The cluster lists a voter that is not in the agent's configuration, so its faults go unnoticed. Add the voters to the members of {{ $labels.watched }} in the agent's configuration, or follow the member list with `discover.member-list`. If you leave voters out on purpose, set the parameter committee-size. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchWatcherBlind
         expr: quorumwatch:condition_firing:alerting{condition="watcher-blind"}
         labels:

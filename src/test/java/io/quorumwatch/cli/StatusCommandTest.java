@@ -125,6 +125,20 @@ class StatusCommandTest {
     }
 
     @Test
+    void countsUnwatchedVotersAndNamesRemovedMembers() {
+        JsonObject grown = cluster("kv", "affected", 3)
+                .put("votes", 5)
+                .put("unwatched_voters", 2)
+                .put("removed", JsonArray.of("m0"))
+                .put("serving", JsonObject.of("m0", JsonObject.of("state", "not-serving", "reason", "down")));
+        isWell().says("/api/v1/clusters", 200, clusters(grown));
+        assertThat(ask().outLines())
+                .endsWith(
+                        "  AFFECTED  kv  3 of 4 members up, 3 of 5 voters watched",
+                        "    m0 was removed from the cluster");
+    }
+
+    @Test
     void ofManyClustersThoseThatAreWellAreCounted() {
         JsonObject[] many = IntStream.rangeClosed(1, 21)
                 .mapToObj(number -> cluster("c" + number, number == 7 ? "not_ready" : "ready", 4))

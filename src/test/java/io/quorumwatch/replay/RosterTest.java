@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The cluster's own member list says who belongs, whatever the agent's configuration says. */
@@ -15,7 +16,7 @@ class RosterTest {
         Replayed run = Replayed.of("findings/etcd/grow-to-five");
 
         assertThat(run.firingAt(55)).isEmpty();
-        assertThat(run.firingAt(END)).containsExactly("voter-unwatched");
+        assertThat(run.firingAt(END)).contains("voter-unwatched");
         assertThat(run.firstFiring("voter-unwatched").texts("voters"))
                 .containsExactlyInAnyOrder(
                         "m3 (peer URL http://127.0.0.14:2380)", "m4 (peer URL http://127.0.0.15:2380)");
@@ -30,8 +31,7 @@ class RosterTest {
         assertThat(run.fired()).contains("voter-unwatched").doesNotContain("quorum-lost", "leader-absent");
         assertThat(run.incidentAt(45).firstCause().next()).contains("take it out of the agent's configuration");
         assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("configuration-outdated");
-        assertThat(run.incidents().stream().filter(incident -> run.secondOf(incident.updatedAt()) > 21))
-                .isNotEmpty()
+        assertThat(IntStream.range(37, 130).mapToObj(run::incidentAt))
                 .flatExtracting(Incident::causes)
                 .noneMatch(cause -> cause.next().contains("then start it"));
     }

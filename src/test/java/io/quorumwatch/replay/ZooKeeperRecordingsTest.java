@@ -97,6 +97,6 @@ class ZooKeeperRecordingsTest {
     void aStoppedServerThatIsNoVoterMayHaveBeenRemoved() {
         Replayed replayed = Replayed.of("findings/zookeeper/removed-server");
         assertThat(replayed.incidentAt(Replayed.END).causes().get(0).next())
-                .startsWith("zk-1 is not a voter: it is an observer, or it was removed.");
+                .isEqualTo("Take zk-1 out of the agent's configuration, because it is no longer in the ensemble.");
     }
 }
