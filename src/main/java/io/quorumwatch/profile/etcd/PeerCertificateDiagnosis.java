@@ -49,8 +49,11 @@ public final class PeerCertificateDiagnosis implements Diagnosis {
         }
         if (other.cause().equals(CLIENT_EXPIRED)) {
             Instant expiry = scrapedExpiry(member);
-            boolean onlyPeer =
-                    other.required().stream().allMatch(Fact::isTrue) && (expiry == null || expiry.isAfter(now));
+            Instant earliest = member.history().observed().status().certificateExpiry();
+            boolean onlyPeer = earliest != null
+                    && !earliest.isAfter(now)
+                    && other.required().stream().allMatch(Fact::isTrue)
+                    && (expiry == null || expiry.isAfter(now));
             return List.of(new Fact(
                     Truth.of(onlyPeer), () -> "only the peer certificate of " + member.name() + " has expired"));
         }

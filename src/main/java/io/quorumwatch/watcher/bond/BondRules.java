@@ -46,6 +46,7 @@ public final class BondRules implements Rules {
     private int toleranceFound = -1;
 
     private long figuresMoved;
+    private boolean everListed;
 
     public BondRules(WatchPlan plan) {
         this.plan = plan;
@@ -107,7 +108,8 @@ public final class BondRules implements Rules {
 
     /** A {@code committee-size} above the configured members says that some voters are left out on purpose. */
     private void assessRoster(Instant now, Membership membership, Findings findings) {
-        if (!membership.listed() || plan.timing(VOTER_UNWATCHED) == null) {
+        everListed |= membership.listed();
+        if (!everListed || plan.timing(VOTER_UNWATCHED) == null) {
             return;
         }
         int size = plan.terms().committeeSize();
