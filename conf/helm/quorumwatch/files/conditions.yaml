@@ -2,18 +2,19 @@
 agent: [watcher-paused, journal-unwritable, notifier-failing, config-reload-failed,
   member-limit-exceeded]
 consul: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
-  quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
-  catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,
-  member-booting, crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy,
-  apply-backlog]
+  quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
+  member-lagging, catch-up-stuck, member-not-serving, member-down, connections-failing,
+  certificate-expiring, member-booting, crash-loop, watcher-blind, cluster-not-ready,
+  autopilot-unhealthy, apply-backlog]
 etcd: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
-  partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
-  history-lost, member-lagging, catch-up-stuck, commit-frozen, proposals-failing,
-  fsync-slow, backend-commit-slow, peer-round-trip-slow, database-quota-low, database-full,
-  corruption-alarm, revision-diverged, apply-stalled, no-serving-member, member-not-serving,
-  member-down, connections-failing, certificate-expiring, member-booting, member-hung,
-  crash-loop, watcher-blind, cluster-not-ready, grpc-requests-failing, grpc-error-rate-high,
-  grpc-requests-slow, database-growing, database-fragmented, file-descriptors-low]
+  partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
+  history-diverging, history-lost, member-lagging, catch-up-stuck, commit-frozen,
+  proposals-failing, fsync-slow, backend-commit-slow, peer-round-trip-slow, database-quota-low,
+  database-full, corruption-alarm, revision-diverged, apply-stalled, no-serving-member,
+  member-not-serving, member-down, connections-failing, certificate-expiring, member-booting,
+  member-hung, crash-loop, watcher-blind, cluster-not-ready, grpc-requests-failing,
+  grpc-error-rate-high, grpc-requests-slow, database-growing, database-fragmented,
+  file-descriptors-low]
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, message-invalid, cross-safety-violated, message-undeclared, message-unverified,
   messages-unread, finality-violated, chain-stalled, watcher-blind, cluster-not-ready,
@@ -38,20 +39,21 @@ netsy: [leader-absent, leader-multiple, leader-churn, election-fruitless, electo
   compaction-slow, compaction-blocked, snapshot-failing, snapshot-stale, proxy-requests-failing,
   client-requests-slow]
 nomad: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
-  quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
-  catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,
-  member-booting, crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy,
-  apply-backlog]
+  quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
+  member-lagging, catch-up-stuck, member-not-serving, member-down, connections-failing,
+  certificate-expiring, member-booting, crash-loop, watcher-blind, cluster-not-ready,
+  autopilot-unhealthy, apply-backlog]
 patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-missing,
-  partition, bond-flapping, quorum-lost, quorum-margin, member-lagging, catch-up-stuck,
-  member-not-serving, member-down, connections-failing, certificate-expiring, crash-loop,
-  watcher-blind, cluster-not-ready, postgres-stopped, dcs-unreachable, patroni-stuck,
-  sync-standby-missing, replica-not-streaming, replay-behind, failover-paused]
-vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
-  quorum-lost, quorum-margin, history-rewritten, history-diverging, member-lagging,
+  partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, member-lagging,
   catch-up-stuck, member-not-serving, member-down, connections-failing, certificate-expiring,
-  crash-loop, watcher-blind, cluster-not-ready, node-sealed, node-removed, node-uninitialized,
-  audit-failing, autopilot-unhealthy, apply-backlog, file-descriptors-low]
+  crash-loop, watcher-blind, cluster-not-ready, postgres-stopped, dcs-unreachable,
+  patroni-stuck, sync-standby-missing, replica-not-streaming, replay-behind, failover-paused]
+vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
+  quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
+  member-lagging, catch-up-stuck, member-not-serving, member-down, connections-failing,
+  certificate-expiring, crash-loop, watcher-blind, cluster-not-ready, node-sealed,
+  node-removed, node-uninitialized, audit-failing, autopilot-unhealthy, apply-backlog,
+  file-descriptors-low]
 zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, member-not-serving, round-stall,
@@ -64,6 +66,7 @@ zksync: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, data-diverged, sync-behind, watcher-blind, cluster-not-ready, chain-unavailable,
   component-stalled, node-rolled-back]
 zookeeper: [leader-absent, leader-multiple, leader-churn, bond-missing, partition,
-  bond-flapping, quorum-lost, quorum-margin, member-lagging, catch-up-stuck, fsync-slow,
-  member-not-serving, member-down, connections-failing, certificate-expiring, member-booting,
-  watcher-blind, cluster-not-ready, digest-mismatch, connections-rejected, file-descriptors-low]
+  bond-flapping, quorum-lost, quorum-margin, voter-unwatched, member-lagging, catch-up-stuck,
+  fsync-slow, member-not-serving, member-down, connections-failing, certificate-expiring,
+  member-booting, watcher-blind, cluster-not-ready, digest-mismatch, connections-rejected,
+  file-descriptors-low]

@@ -31,7 +31,8 @@ class RosterTest {
         assertThat(run.fired()).contains("voter-unwatched").doesNotContain("quorum-lost", "leader-absent");
         assertThat(run.incidentAt(45).firstCause().next()).contains("take it out of the agent's configuration");
         assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("configuration-outdated");
-        assertThat(IntStream.range(41, 130).mapToObj(run::incidentAt))
+        assertThat(run.incidentAt(38).firstCause().next()).contains("does not show it, it was removed");
+        assertThat(IntStream.range(47, 130).mapToObj(run::incidentAt))
                 .flatExtracting(Incident::causes)
                 .noneMatch(cause -> cause.next().contains("then start it"));
     }
