@@ -162,10 +162,8 @@ public final class ClusterHistory {
         }
         // The ids in the leader's metrics change before its list is probed again, but may also omit a stopped member.
         List<String> known = leaders.size() == 1 ? leaders.get(0).status().knownIds() : List.of();
-        if (id != null && !known.isEmpty() && !known.contains(id)) {
-            return null;
-        }
-        if (leaders.stream().allMatch(leader -> leader.current(Signal.COMMITTEE_SIZE) >= group.size())) {
+        boolean omitted = id != null && !known.isEmpty() && !known.contains(id);
+        if (!omitted && leaders.stream().allMatch(leader -> leader.current(Signal.COMMITTEE_SIZE) >= group.size())) {
             // Without a leader, the member has to be started in any case.
             return false;
         }

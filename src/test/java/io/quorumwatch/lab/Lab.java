@@ -59,6 +59,11 @@ final class Lab implements Callable<Integer> {
             description = "Run the faults that all systems share, with TLS, ACLs and write-check on")
     private boolean matrix;
 
+    @Option(
+            names = "--membership",
+            description = "Run the scenarios that restart, replace, add and lose members (etcd, nomad)")
+    private boolean membership;
+
     @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
     private int parallel = 8;
 
@@ -108,7 +113,12 @@ final class Lab implements Callable<Integer> {
         List<Plan> plans = List.of();
         try {
             system = Systems.named(name, server());
-            if (directory == null) {
+            if (membership) {
+                List<String> scenarios = kinds == null ? MembershipLab.SCENARIOS : kinds;
+                require(MembershipLab.SCENARIOS.containsAll(scenarios), "the scenarios are " + MembershipLab.SCENARIOS);
+                require(output != null && !Files.exists(output), "--membership needs a new directory in --to");
+                return MembershipLab.run(system, scenarios, output.toAbsolutePath()) ? 0 : 1;
+            } else if (directory == null) {
                 plans = plans(system);
             } else {
                 require(replayed == null || stored == null, "--replay and --score exclude each other");

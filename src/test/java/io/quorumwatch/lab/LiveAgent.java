@@ -33,14 +33,18 @@ final class LiveAgent implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofSeconds(1);
 
+    private static final String TOKEN = "0123456789abcdef".repeat(4);
+
     private final Map<String, Watch> watches = new ConcurrentHashMap<>();
     private final HttpServer webhook;
     private final Path log;
+    private final Path token;
     private volatile @Nullable AgentProcess agent;
     private Undo polling = Undo.NOTHING;
 
     LiveAgent(Path log) throws IOException {
         this.log = log;
+        token = Files.writeString(Files.createTempFile("lab", ".token"), TOKEN);
         webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         webhook.createContext("/", exchange -> {
             Buffer body = Buffer.buffer(exchange.getRequestBody().readAllBytes());
@@ -96,8 +100,9 @@ final class LiveAgent implements AutoCloseable {
     }
 
     private String configuration() {
-        return "notify: {webhooks: ['http://127.0.0.1:%d/']}\nclusters:\n%s"
+        return "http: {write-token-file: %s}\nnotify: {webhooks: ['http://127.0.0.1:%d/']}\nclusters:\n%s"
                 .formatted(
+                        token,
                         webhook.getAddress().getPort(),
                         watches.values().stream().map(watch -> watch.entry).collect(Collectors.joining()));
     }
@@ -190,6 +195,16 @@ final class LiveAgent implements AutoCloseable {
                 advice.add(result);
             }
             return result;
+        }
+
+        /** As {@code safe-to-restart --reserve 2m --silence}. */
+        boolean reserveSilently(String member) {
+            String path = "/api/v1/clusters/" + cluster + "/reservations/" + member;
+            String body = "{\"for\":\"2m\",\"holder\":\"lab\",\"silence\":true}";
+            return agent.http()
+                            .post(path, body, "Authorization", "Bearer " + TOKEN, "Content-Type", "application/json")
+                            .status()
+                    == 201;
         }
 
         synchronized Observed observed() {

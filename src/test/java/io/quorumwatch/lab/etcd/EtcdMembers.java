@@ -1,7 +1,7 @@
 package io.quorumwatch.lab.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.Resizable;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
 import io.quorumwatch.lab.testbed.PeerCertificates;
@@ -17,10 +17,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An etcd cluster with default timeouts, reached through its JSON gateway. */
-final class EtcdMembers implements Cluster {
+final class EtcdMembers implements Resizable {
 
     static final int CLIENT_PORT = 2379;
 
@@ -38,7 +39,7 @@ final class EtcdMembers implements Cluster {
         this.program = program;
         this.testbed = testbed;
         this.flags = flags;
-        certificates = peerTls ? new PeerCertificates(testbed) : null;
+        certificates = peerTls || testbed.isSecure() ? testbed.certificates() : null;
     }
 
     @Override
@@ -62,7 +63,7 @@ final class EtcdMembers implements Cluster {
 
     /** Later flags override earlier ones. */
     void start(Host member, List<String> overrides) {
-        String clients = "http://" + member.address() + ":" + CLIENT_PORT;
+        String clients = clientUrl(member);
         List<String> command = new ArrayList<>(List.of(
                 "prlimit",
                 "--nofile=" + MAX_OPEN_FILES,
@@ -83,6 +84,14 @@ final class EtcdMembers implements Cluster {
                     "--peer-trusted-ca-file=" + certificates.authority(),
                     "--peer-cert-file=" + certificates.certificate(member),
                     "--peer-key-file=" + certificates.key(member)));
+        }
+        if (testbed.isSecure()) {
+            member.useTls(CLIENT_PORT, certificates());
+            command.addAll(List.of(
+                    "--client-cert-auth",
+                    "--trusted-ca-file=" + certificates().authority(),
+                    "--cert-file=" + certificates().certificate(member),
+                    "--key-file=" + certificates().key(member)));
         }
         command.addAll(flags);
         command.addAll(overrides);
@@ -116,7 +125,43 @@ final class EtcdMembers implements Cluster {
 
     @Override
     public String configuration(Host member) {
-        return "{name: %s, metrics: 'http://%s:%d/metrics'}".formatted(member.name(), member.address(), CLIENT_PORT);
+        return "{name: %s, metrics: '%s/metrics'}".formatted(member.name(), clientUrl(member));
+    }
+
+    private String clientUrl(Host member) {
+        return (testbed.isSecure() ? "https://" : "http://") + member.address() + ":" + CLIENT_PORT;
+    }
+
+    /** A secure cluster admits clients by certificate, as in Kubernetes. */
+    @Override
+    public List<String> settings() {
+        return testbed.isSecure() ? List.of(certificates().agentSetting()) : List.of();
+    }
+
+    @Override
+    public void join(Host member, List<Host> current) {
+        Host through = current.get(0);
+        call(
+                through,
+                "/v3/cluster/member/add",
+                "{\"peerURLs\":[\"%s\"],\"isLearner\":true}".formatted(peerUrl(member)));
+        String all = Stream.concat(current.stream(), Stream.of(member))
+                .map(host -> host.name() + "=" + peerUrl(host))
+                .collect(Collectors.joining(","));
+        start(member, List.of("--initial-cluster=" + all, "--initial-cluster-state=existing"));
+        call(through, "/v3/cluster/member/promote", "{\"ID\":\"%s\"}".formatted(id(member, through)));
+    }
+
+    @Override
+    public void retire(Host member, Host through) {
+        if (leader().filter(member::equals).isPresent()) {
+            call(
+                    member,
+                    "/v3/maintenance/transfer-leadership",
+                    "{\"targetID\":\"%s\"}".formatted(id(through, through)));
+        }
+        call(through, "/v3/cluster/member/remove", "{\"ID\":\"%s\"}".formatted(id(member, through)));
+        Time.require(member.name() + " has exited", Duration.ofSeconds(30), () -> !member.isRunning());
     }
 
     /** The id under which the cluster lists the member. */
