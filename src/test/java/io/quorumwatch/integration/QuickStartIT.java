@@ -34,6 +34,9 @@ class QuickStartIT {
         try (Stream<Path> scripts = Files.list(Programs.scripts())) {
             scripts.forEach(script -> copy(script, home.resolve("scripts")));
         }
+        copy(
+                Programs.scripts().resolveSibling("src/dist/bin/quorumwatch"),
+                Files.createDirectories(home.resolve("src/dist/bin")));
         copy(Programs.jar(), home.resolve("target"));
         config = files.write("quorumwatch.yaml", OneMember.configuration(9));
     }

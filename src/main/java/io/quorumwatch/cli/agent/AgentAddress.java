@@ -50,6 +50,8 @@ public final class AgentAddress {
             description = "CA certificate (PEM) used to verify the agent; default: system trust store")
     private @Nullable Path authorities;
 
+    private @Nullable HttpClient client;
+
     /** This agent and no other. */
     static AgentAddress of(URI url) {
         AgentAddress address = new AgentAddress();
@@ -73,7 +75,7 @@ public final class AgentAddress {
         if (base.authorization != null) {
             request.header("Authorization", base.authorization);
         }
-        HttpResponse<byte[]> answer = send(request.build(), base, authorities);
+        HttpResponse<byte[]> answer = send(request.build(), base);
         if (answer.statusCode() == 401) {
             throw CommandFailure.failed(
                     base.authorization == null
@@ -97,7 +99,7 @@ public final class AgentAddress {
                 .header("Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : body.toString()))
                 .build();
-        return reply(base, path, send(request, base, authorities));
+        return reply(base, path, send(request, base));
     }
 
     /** Encodes a path segment or query value. */
@@ -142,13 +144,18 @@ public final class AgentAddress {
                 shown + ": not a Quorumwatch agent (status " + status + " for " + path + "); " + OTHER);
     }
 
-    private static HttpResponse<byte[]> send(HttpRequest request, Base base, @Nullable Path authorities) {
-        HttpClient.Builder client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(DEADLINE);
-        if (authorities != null) {
-            client.sslContext(AgentTrust.in(authorities));
+    /** Creating a client takes longer than a request, so all requests share one. */
+    private HttpClient client() {
+        if (client == null) {
+            HttpClient.Builder builder =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(DEADLINE);
+            client = (authorities == null ? builder : builder.sslContext(AgentTrust.in(authorities))).build();
         }
-        CompletableFuture<HttpResponse<byte[]>> answer = client.build().sendAsync(request, head -> capped());
+        return client;
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest request, Base base) {
+        CompletableFuture<HttpResponse<byte[]>> answer = client().sendAsync(request, head -> capped());
         Duration deadline = request.timeout().orElse(DEADLINE);
         try {
             return answer.get(deadline.toMillis(), TimeUnit.MILLISECONDS);

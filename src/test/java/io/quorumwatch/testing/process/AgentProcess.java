@@ -62,9 +62,14 @@ public final class AgentProcess implements AutoCloseable {
                 List.of(Programs.scripts().resolve("quorumwatch").toString()));
         command.addAll(arguments);
         Map<String, String> environment = Map.of(
-                "QUORUMWATCH_JAR", Programs.jar().toString(),
-                "QUORUMWATCH_JAVA_OPTIONS", JAVA_OPTIONS + " " + javaOptions,
-                "JAVA_HOME", System.getProperty("java.home"));
+                "QUORUMWATCH_CACHE",
+                "none",
+                "QUORUMWATCH_JAR",
+                Programs.jar().toString(),
+                "QUORUMWATCH_JAVA_OPTIONS",
+                JAVA_OPTIONS + " " + javaOptions,
+                "JAVA_HOME",
+                System.getProperty("java.home"));
         return ChildProcess.start("quorumwatch " + arguments.get(0), directory, environment, command);
     }
 
