@@ -10,12 +10,14 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.Set;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 
@@ -118,6 +120,35 @@ class ArchitectureTest {
                 .resideInAnyPackage("io.quorumwatch", in("wiring"))
                 .because("a part that knew the whole could not be tested or used without it")
                 .check(CLASSES);
+    }
+
+    @Test
+    void theRootPackageHoldsOnlyWhatAUserTypes() {
+        classes()
+                .that()
+                .resideInAPackage("io.quorumwatch")
+                .should()
+                .haveNameMatching(".*\\.(Agent|AgentOptions|Agents|Quorumwatch|package-info)(\\$.*)?")
+                .check(CLASSES);
+    }
+
+    /** The API packages also hold internals, so each new public type must be classified on purpose. */
+    @Test
+    void noTypeJoinsTheApiByAccident() throws IOException {
+        Set<String> supported = Set.of("AgentOptions", "ClientCheck");
+        Set<String> internal = Set.of("AllowedHosts", "MemberLists", "PeerUrls");
+        try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {
+            assertThat(CLASSES.stream()
+                            .filter(type -> type.getPackageName()
+                                    .matches("io.quorumwatch(.(bus|config|catalogue|time|judge|profile))?"))
+                            .filter(type -> type.isTopLevelClass()
+                                    && type.getModifiers().contains(JavaModifier.PUBLIC))
+                            .filter(type -> released.getEntry(type.getName().replace('.', '/') + ".class") == null)
+                            .map(type -> type.getSimpleName()))
+                    .as(
+                            "make the type package-private, list it here as internal, or list it here and in embedding.md as supported")
+                    .allMatch(name -> supported.contains(name) || internal.contains(name));
+        }
     }
 
     @Test

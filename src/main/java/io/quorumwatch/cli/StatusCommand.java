@@ -202,11 +202,36 @@ final class StatusCommand implements Callable<Integer> {
                     && !told.contains(watched + " " + each.path("reason").asText())) {
                 console.styledOut()
                         .println("  " + colour.of(each.path("status").asText()) + "  " + component.getKey() + "  "
-                                + each.path("reason").asText() + "  since "
+                                + describe(each.path("reason").asText()) + "  since "
                                 + each.path("since").asText());
             }
         });
         new ClusterText(console.styledOut(), colour).all(clusters);
+    }
+
+    /** A condition keeps its key, which its alert and the configuration also use. */
+    private static String describe(String reason) {
+        return switch (reason) {
+            case "not-looked-yet" -> "the first scrapes have not finished";
+            case "no-members" -> "no members are known";
+            case "stale" -> "the last evaluation is too old";
+            case "majority-unseen" -> "the agent cannot reach a majority of the members";
+            case "leader-unknown" -> "it is not known yet which member leads";
+            case "member-hidden" -> "a member does not respond, but may be running";
+            case "backfilling" -> "earlier blocks are still being scanned";
+            case "paused" -> "the agent was paused";
+            case "clock-jumped" -> "the agent's clock jumped";
+            case "lagging" -> "the agent is short of CPU";
+            case "most-looks-fail" -> "most scrapes are failing";
+            case "members-not-found" -> "member discovery is failing";
+            case "log-lost" -> "a member's log cannot be read";
+            case "maintenance-storage-failed" -> "maintenance windows cannot be stored";
+            case "joining" -> "the agent is joining its fleet";
+            case "cut-off" -> "an agent cannot reach members that another one can";
+            case "fleet-incomplete" -> "an agent of the fleet is not connected";
+            case "config-differs" -> "the agents have different configurations";
+            default -> reason;
+        };
     }
 
     /** Healthy, warning, critical, or unknown: when all that is wrong is that something cannot be seen. */

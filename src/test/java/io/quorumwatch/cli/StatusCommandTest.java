@@ -47,6 +47,7 @@ class StatusCommandTest {
                         "acme/round not_ready round-stall",
                         "acme/bond affected partition",
                         "acme/leader ready",
+                        "agent/scrape affected most-looks-fail",
                         "lab/round not_ready round-stall"));
         Ended ended = ask();
         assertThat(ended.err()).isEmpty();
@@ -58,6 +59,7 @@ class StatusCommandTest {
                         "    next:  start m2",
                         "    resolved: member-down on m2",
                         "  AFFECTED  acme/bond  partition  since 2026-05-01T12:00:00.000Z",
+                        "  AFFECTED  agent/scrape  most scrapes are failing  since 2026-05-01T12:00:00.000Z",
                         "  NOT READY  lab/round  round-stall  since 2026-05-01T12:00:00.000Z");
         assertThat(ended.code()).isEqualTo(2);
     }

@@ -63,17 +63,22 @@ final class MemberCommands {
         return host;
     }
 
+    /** Empty for a member that is named after its host. */
+    String onHost() {
+        return name.equals(host) || name.startsWith(host + ":") ? "" : " on " + host;
+    }
+
     /** The scrape URL without its secrets. */
     String url() {
         return url;
     }
 
     String restart() {
-        return "restart " + name + " on " + host() + (unit == null ? "" : " with `systemctl restart " + unit + "`");
+        return "restart " + name + onHost() + (unit == null ? "" : " with `systemctl restart " + unit + "`");
     }
 
     String start() {
-        String why = "find out why " + name + " is not running on " + host();
+        String why = "find out why " + name + " is not running" + onHost();
         return unit == null
                 ? why + ", then start it"
                 : why + " with `systemctl status --no-pager " + unit + "; journalctl -u " + unit
@@ -84,18 +89,18 @@ final class MemberCommands {
         String selector = unit != null
                 ? "-p $(systemctl show -p MainPID --value " + unit + ")"
                 : port == null ? "-e" : "-p $(fuser " + port + "/tcp)";
-        return "check the process of " + name + " on " + host() + " with `ps -o pid,stat,wchan,args " + selector
+        return "check the process of " + name + onHost() + " with `ps -o pid,stat,wchan,args " + selector
                 + "` (state T is stopped, D is waiting for disk)";
     }
 
     String log(String pattern) {
         String search = "search the log of " + name;
         if (unit != null) {
-            return search + " on " + host() + " with `journalctl -u " + unit + " --grep=" + quote(pattern) + "`";
+            return search + onHost() + " with `journalctl -u " + unit + " --grep=" + quote(pattern) + "`";
         }
         return logFile != null
                 ? search + " with `grep -iE " + quote(pattern) + " " + logFile + "`"
-                : search + " on " + host() + " for \"" + pattern + "\"";
+                : search + onHost() + " for \"" + pattern + "\"";
     }
 
     String metric(String metric) {

@@ -86,7 +86,8 @@ public final class StepTemplate {
 
     /** Renders a template of the remedy with this key. */
     public String render(String key, String template) {
-        String text = ASIDE.matcher(template)
+        String text = ASIDE.matcher(
+                        commands.onHost().isEmpty() ? template.replace("{member} on {host}", "{member}") : template)
                 .replaceAll(aside -> clause(aside.group(1)) == null && value(key, aside.group(1)) == null
                         ? ""
                         : Matcher.quoteReplacement(aside.group()));

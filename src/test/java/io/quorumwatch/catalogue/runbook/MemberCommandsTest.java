@@ -36,6 +36,15 @@ class MemberCommandsTest {
     }
 
     @Test
+    void namesTheHostOnlyIfTheMemberIsNotNamedAfterIt() {
+        MemberConfig byAddress =
+                new MemberConfig("db:1", "member", URI.create("http://db:1/"), MemberConfig.Access.PLAIN, null);
+
+        assertThat(new MemberCommands(byAddress).log("x")).isEqualTo("search the log of db:1 for \"x\"");
+        assertThat(file("/log").restart()).isEqualTo("restart m1 on host");
+    }
+
+    @Test
     void findsTheProcessThroughItsUnit() {
         assertThat(unit("db.service").processState())
                 .contains("ps -o pid,stat,wchan,args -p $(systemctl show -p MainPID --value db.service)");
