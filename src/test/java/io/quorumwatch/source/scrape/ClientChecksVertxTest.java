@@ -14,6 +14,7 @@ import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.MockApi;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -21,6 +22,7 @@ import io.vertx.junit5.VertxExtension;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,45 @@ class ClientChecksVertxTest {
 
         assertThat(check == null ? null : check.outcome()).isEqualTo(outcome);
         assertThat(check == null ? null : check.error()).isEqualTo(error);
+    }
+
+    @Test
+    void aSilentMemberTimesOutAndItsConnectionIsClosed() throws Exception {
+        FakeMember silent = FakeMember.start(vertx, FakeAnswer.silence());
+
+        assertThat(check("checks: {read: {path: /kv}}", "", silent.metrics().toString())
+                        .outcome())
+                .isEqualTo(Outcome.TIMED_OUT);
+        assertThat(silent.isLeftAlone()).isTrue();
+    }
+
+    @Test
+    void checksRepeatAndTravelInReadingsWhileScrapesFail() throws Exception {
+        ClusterConfig cluster = CustomProfiles.cluster(
+                "checks: {read: {path: /kv}}",
+                "poll-every: 500ms, probe-every: 100ms, members: [{name: a, metrics: '" + member.url() + "'}]");
+        List<MemberReading> readings = new CopyOnWriteArrayList<>();
+        MemberScraper scraper = new MemberScraper(
+                Profiles.load()::readerFor,
+                readings::add,
+                (scrape, bytes, took) -> {},
+                ScrapeFixture.SETTINGS,
+                new SystemClock());
+        member.put("/kv", 500, "no leader");
+        vertx.deployVerticle(scraper)
+                .compose(id -> scraper.apply(List.of(cluster)))
+                .await(Waiting.SECONDS, TimeUnit.SECONDS);
+
+        for (Outcome expected : List.of(Outcome.FAILED, Outcome.PASSED)) {
+            Eventually.passes(
+                    "a check that " + expected,
+                    Waiting.LIMIT,
+                    () -> assertThat(readings)
+                            .anyMatch(reading ->
+                                    reading.status().checks().stream().anyMatch(check -> check.outcome() == expected)));
+            member.put("/kv", 200, "ok");
+        }
+        assertThat(readings).noneMatch(MemberReading::seen);
     }
 
     @Test
