@@ -69,7 +69,8 @@ class ServiceRecordingsTest {
 
     @Test
     void theEndOfADefragmentationIsNoIncident() {
-        assertThat(Replayed.of("findings/etcd/leader-defragmentation").incidents()).isEmpty();
+        assertThat(Replayed.of("findings/etcd/leader-defragmentation").incidents())
+                .isEmpty();
     }
 
     @Test
@@ -94,7 +95,8 @@ class ServiceRecordingsTest {
         Path config = Files.writeString(
                 directory.resolve("sidecar.yaml"),
                 "clusters: [{name: kv, profile: etcd, poll-every: 1s, members: [{name: m0, metrics: 'http://127.0.0.1:2379/metrics'}]}]");
-        Replayed replayed = Replayed.of(Path.of("src/test/resources/recordings/etcd/majority-stop"), TestClusters.loadAll(config));
+        Replayed replayed =
+                Replayed.of(Path.of("src/test/resources/recordings/etcd/majority-stop"), TestClusters.loadAll(config));
 
         assertThat(replayed.healthBetween(1, 20)).doesNotContain(NOT_READY);
         assertThat(replayed.healthBetween(35, 65)).containsOnly(NOT_READY);
@@ -107,6 +109,10 @@ class ServiceRecordingsTest {
     }
 
     private static List<Service> impacts(Replayed replayed) {
-        return replayed.incidents().stream().map(Incident::impact).filter(Objects::nonNull).map(Impact::service).toList();
+        return replayed.incidents().stream()
+                .map(Incident::impact)
+                .filter(Objects::nonNull)
+                .map(Impact::service)
+                .toList();
     }
 }

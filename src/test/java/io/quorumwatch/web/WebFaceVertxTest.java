@@ -67,6 +67,8 @@ class WebFaceVertxTest {
                         + "\"acme/bond\":{\"age_ms\":212,\"critical\":true,\"since\":\"2026-05-01T12:00:00.000Z\",\"status\":\"ready\"},"
                         + "\"acme/leader\":{\"age_ms\":212,\"critical\":true,\"details\":{\"leader\":\"server-1\"},"
                         + "\"since\":\"2026-05-01T12:00:00.000Z\",\"status\":\"ready\"},"
+                        + "\"acme/service\":{\"age_ms\":212,\"critical\":true,\"details\":{\"state\":\"serving\"},"
+                        + "\"since\":\"2026-05-01T12:00:00.000Z\",\"status\":\"ready\"},"
                         + "\"agent/loop\":{\"age_ms\":0,\"critical\":true,\"since\":\"2026-05-01T12:00:00.000Z\",\"status\":\"ready\"}},"
                         + "\"details\":{\"agent\":\"watcher-1\",\"uptime_seconds\":0.212,\"version\":\"1.2.3\"},"
                         + "\"generated_at\":\"2026-05-01T12:00:00.212Z\",\"schema_version\":1,\"status\":\"ready\"}");
@@ -119,7 +121,7 @@ class WebFaceVertxTest {
         site.says(Saying.firing(Severity.PAGE));
         assertThat(site.get("/health/acme").statusCode()).isEqualTo(503);
         assertThat(site.json("/health/acme").getJsonObject("components").fieldNames())
-                .containsExactlyInAnyOrder("acme/bond", "acme/leader");
+                .containsExactlyInAnyOrder("acme/bond", "acme/leader", "acme/service");
         assertThat(site.get("/health/acme/bond").statusCode()).isEqualTo(200);
         assertThat(site.get("/health/acme/leader").statusCode()).isEqualTo(503);
         JsonObject component = site.json("/health/acme/leader");

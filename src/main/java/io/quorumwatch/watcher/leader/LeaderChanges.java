@@ -26,6 +26,14 @@ final class LeaderChanges {
     private final Map<String, EventWindow> counted = new HashMap<>();
     private final EventWindow before = new EventWindow(WINDOW);
 
+    /** The longest time from a leader's last scrape, through a handover and its stop, to its return. */
+    private static final Duration RESTART = Duration.ofMinutes(2);
+
+    /** Each restart of a leader excuses one change. Too many restarts have their own condition. */
+    private final EventWindow excused = new EventWindow(WINDOW);
+
+    private final Map<String, Instant> lastLed = new HashMap<>();
+
     /** Those that an agent before this one had counted. */
     void resume(List<Instant> times) {
         times.forEach(time -> before.add(time, 1));
@@ -33,10 +41,18 @@ final class LeaderChanges {
 
     void keepOnly(Set<String> members) {
         counted.keySet().retainAll(members);
+lastLed.keySet().retainAll(members);
     }
 
     void read(ClusterView view, MemberReading reading) {
         Instant now = reading.answeredAt();
+        Instant led = reading.restarted() ? lastLed.remove(reading.member()) : null;
+        if (led != null && now.isBefore(led.plus(RESTART))) {
+            excused.add(now, 1);
+        }
+        if (reading.signals().isTrue(Signal.LEADS)) {
+            lastLed.put(reading.member(), now);
+        }
         if (view.state().leaderReplaced()) {
             seen.add(now, 1);
         }
@@ -49,13 +65,13 @@ final class LeaderChanges {
     }
 
     double count(Instant now) {
-        return before.count(now) + most(now).count(now);
+        return before.count(now) + Math.max(0, most(now).count(now) - excused.count(now));
     }
 
     /** When each of them was, the oldest first. */
     List<Instant> times(Instant now) {
         List<Instant> times = new ArrayList<>(before.times(now));
-        times.addAll(most(now).times(now));
+        most(now).times(now).stream().skip((long) excused.count(now)).forEach(times::add);
         return times;
     }
 

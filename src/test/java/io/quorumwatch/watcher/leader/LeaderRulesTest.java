@@ -362,7 +362,19 @@ class LeaderRulesTest {
     }
 
     @Test
-    void changesThatOnlyTheMembersSawCount() {
+    void restartingTheLeaderIsNoChurn() {
+        scene.run(10);
+        for (int change = 0; change < 9; change++) {
+            scene.all(Scene.Actor::follows);
+            scene.actor((change + 1) % 3 + 1).leads();
+            scene.run(5);
+            scene.actor(change % 3 + 1).restarts();
+            scene.run(15);
+            scene.expect(LEADER_CHURN, VerdictState.OK);
+        }
+    }
+
+    @Test void changesThatOnlyTheMembersSawCount() {
         scene.all(actor -> actor.says(Signal.LEADER_CHANGES, 3));
         scene.run(10);
         scene.actor(2).says(Signal.LEADER_CHANGES, 8);
