@@ -41,7 +41,7 @@ final class LeaderChanges {
 
     void keepOnly(Set<String> members) {
         counted.keySet().retainAll(members);
-lastLed.keySet().retainAll(members);
+        lastLed.keySet().retainAll(members);
     }
 
     void read(ClusterView view, MemberReading reading) {

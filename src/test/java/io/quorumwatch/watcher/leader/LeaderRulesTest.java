@@ -374,7 +374,8 @@ class LeaderRulesTest {
         }
     }
 
-    @Test void changesThatOnlyTheMembersSawCount() {
+    @Test
+    void changesThatOnlyTheMembersSawCount() {
         scene.all(actor -> actor.says(Signal.LEADER_CHANGES, 3));
         scene.run(10);
         scene.actor(2).says(Signal.LEADER_CHANGES, 8);
