@@ -68,7 +68,7 @@ public class ExpositionParserBenchmark {
     public String page = "";
 
     private final ExpositionParser parser = new ExpositionParser(WANTED, ExpositionLimits.DEFAULT);
-    private final ExpositionParser everything = ExpositionParser.forEverything(ExpositionLimits.DEFAULT);
+    private final ExpositionParser everything = ExpositionParser.forEverything(ExpositionLimits.DEFAULT, null);
     private byte[] bytes = new byte[0];
 
     /** As several members write it: on no two of them are values the same that are neither 0 nor 1, one line in eight. */

@@ -38,10 +38,6 @@ final class Problems {
         return problems.size() + omitted;
     }
 
-    boolean isEmpty() {
-        return problems.isEmpty();
-    }
-
     InvalidConfigException toException() {
         List<ConfigProblem> byLine = new ArrayList<>(problems);
         byLine.sort(Comparator.comparingInt(ConfigProblem::line));

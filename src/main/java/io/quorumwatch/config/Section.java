@@ -52,10 +52,6 @@ final class Section {
         this.settings = node instanceof MappingNode mapping ? collect(mapping) : Map.of();
     }
 
-    int line() {
-        return line;
-    }
-
     String path(String key) {
         return path.isEmpty() ? OneLine.of(key) : path + '.' + OneLine.of(key);
     }

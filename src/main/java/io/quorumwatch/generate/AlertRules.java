@@ -21,15 +21,6 @@ public final class AlertRules {
 
     private AlertRules() {}
 
-    /**
-     * The file.
-     *
-     * @param runbook where the page of {@link RunbookPage} is published; null leaves the links out
-     */
-    public static String yaml(@Nullable String runbook) {
-        return yaml(Scope.builtIn(), runbook);
-    }
-
     /** Returns the rules for the given clusters or profiles. */
     public static String yaml(Scope scope, @Nullable String runbook) {
         // In one group, because its rules are evaluated one after the other: the alerts see the last word of the same

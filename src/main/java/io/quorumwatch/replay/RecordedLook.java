@@ -35,47 +35,4 @@ public record RecordedLook(
         boolean extra,
         @Nullable ProbeResult probe,
         Map<String, JsonResponse> responses,
-        List<ClientCheck> checks) {
-
-    /** A scrape without client checks. */
-    public RecordedLook(
-            long line,
-            Instant askedAt,
-            Instant answeredAt,
-            String member,
-            @Nullable ScrapeFailure failure,
-            int status,
-            String body,
-            boolean extra,
-            @Nullable ProbeResult probe,
-            Map<String, JsonResponse> responses) {
-        this(line, askedAt, answeredAt, member, failure, status, body, extra, probe, responses, List.of());
-    }
-
-    /** A scrape without JSON requests. */
-    public RecordedLook(
-            long line,
-            Instant askedAt,
-            Instant answeredAt,
-            String member,
-            @Nullable ScrapeFailure failure,
-            int status,
-            String body,
-            boolean extra,
-            @Nullable ProbeResult probe) {
-        this(line, askedAt, answeredAt, member, failure, status, body, extra, probe, Map.of());
-    }
-
-    /** A scrape without a probe. */
-    public RecordedLook(
-            long line,
-            Instant askedAt,
-            Instant answeredAt,
-            String member,
-            @Nullable ScrapeFailure failure,
-            int status,
-            String body,
-            boolean extra) {
-        this(line, askedAt, answeredAt, member, failure, status, body, extra, null);
-    }
-}
+        List<ClientCheck> checks) {}

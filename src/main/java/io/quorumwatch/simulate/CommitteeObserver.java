@@ -4,8 +4,5 @@ package io.quorumwatch.simulate;
 @FunctionalInterface
 public interface CommitteeObserver {
 
-    /** Hears nothing. */
-    CommitteeObserver NONE = event -> {};
-
     void saw(CommitteeEvent event);
 }

@@ -128,34 +128,6 @@ public record CommitteeOptions(
                 restartDowntime);
     }
 
-    public CommitteeOptions withSeed(long changed) {
-        return new CommitteeOptions(
-                members,
-                changed,
-                instance,
-                network,
-                vocabulary,
-                roundPeriod,
-                roundDeadline,
-                clients,
-                rebond,
-                restartDowntime);
-    }
-
-    public CommitteeOptions withVocabulary(Vocabulary changed) {
-        return new CommitteeOptions(
-                members,
-                seed,
-                instance,
-                network,
-                changed,
-                roundPeriod,
-                roundDeadline,
-                clients,
-                rebond,
-                restartDowntime);
-    }
-
     public CommitteeOptions withRebond(Duration least, Duration most) {
         return new CommitteeOptions(
                 members,

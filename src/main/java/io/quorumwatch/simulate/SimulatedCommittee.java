@@ -22,11 +22,6 @@ public final class SimulatedCommittee {
     private final FaultInjector injector;
     private final Targets targets;
 
-    /** A committee whose members all start at the instant. */
-    public SimulatedCommittee(CommitteeOptions options, Instant start) {
-        this(options, start, CommitteeObserver.NONE);
-    }
-
     /** A committee whose members all start at the instant and tell the observer what they would log. */
     public SimulatedCommittee(CommitteeOptions options, Instant start, CommitteeObserver observer) {
         this.universe = new Universe(options, start, observer);

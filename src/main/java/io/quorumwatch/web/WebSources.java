@@ -6,8 +6,6 @@ import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.health.history.History;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.maintenance.MaintenanceManager;
-import io.quorumwatch.time.SystemClock;
-import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -35,40 +33,6 @@ public record WebSources(
         History history,
         MaintenanceManager maintenance,
         @Nullable FleetSources fleet) {
-
-    /** Without history, maintenance windows or a fleet. */
-    public WebSources(
-            HealthSnapshot health,
-            ClusterSnapshots clusters,
-            IncidentBoard incidents,
-            Handler<RoutingContext> metrics,
-            LogIntake logs,
-            List<RouteSet> more,
-            DetailBoard details) {
-        this(
-                health,
-                clusters,
-                incidents,
-                metrics,
-                logs,
-                more,
-                details,
-                new History(),
-                new MaintenanceManager(
-                        null, null, cluster -> null, schedule -> Future.succeededFuture(), new SystemClock()),
-                null);
-    }
-
-    /** Without member details. */
-    public WebSources(
-            HealthSnapshot health,
-            ClusterSnapshots clusters,
-            IncidentBoard incidents,
-            Handler<RoutingContext> metrics,
-            LogIntake logs,
-            List<RouteSet> more) {
-        this(health, clusters, incidents, metrics, logs, more, new DetailBoard());
-    }
 
     public WebSources {
         more = List.copyOf(more);

@@ -46,7 +46,7 @@ enum FuzzTarget {
 
         @Override
         void check(byte[] input) {
-            assertIndependentOfChunks(ExpositionParser.forEverything(ExpositionLimits.DEFAULT), input);
+            assertIndependentOfChunks(ExpositionParser.forEverything(ExpositionLimits.DEFAULT, null), input);
             assertIndependentOfChunks(new ExpositionParser(Set.of("a", "my.name"), ExpositionLimits.DEFAULT), input);
         }
     },

@@ -25,7 +25,7 @@ class AlertRulesTest {
 
     @Test
     void everyConditionHasItsAlert() {
-        assertThat(rules(AlertRules.yaml(null)).findValuesAsText("expr"))
+        assertThat(rules(AlertRules.yaml(Scope.builtIn(), null)).findValuesAsText("expr"))
                 .asString()
                 .contains(Condition.keys().stream()
                         .map(key -> "{condition=\"" + key + "\"}")
@@ -34,7 +34,7 @@ class AlertRulesTest {
 
     @Test
     void aRuleOfSeveralProfilesHasTheStepOfEach() {
-        assertThat(rule(AlertRules.yaml(null), "QuorumwatchAutopilotUnhealthy")
+        assertThat(rule(AlertRules.yaml(Scope.builtIn(), null), "QuorumwatchAutopilotUnhealthy")
                         .at("/annotations/description")
                         .asText())
                 .containsSubsequence("For consul:", "For nomad:", "nomad operator", "For vault:", "vault operator");
@@ -42,17 +42,17 @@ class AlertRulesTest {
 
     @Test
     void whatTheAgentHasHeldIsNotHeldAgain() {
-        String file = AlertRules.yaml(null);
+        String file = AlertRules.yaml(Scope.builtIn(), null);
         assertThat(rule(file, "QuorumwatchLeaderAbsent").has("for")).isFalse();
         assertThat(rule(file, "QuorumwatchAgentAbsent").path("for").asText()).isEqualTo("2m");
     }
 
     @Test
     void anAlertLeadsToItsSectionWhereTheRunbookIsPublished() {
-        assertThat(rule(AlertRules.yaml("https://wiki.example/quorum"), "QuorumwatchLeaderAbsent")
+        assertThat(rule(AlertRules.yaml(Scope.builtIn(), "https://wiki.example/quorum"), "QuorumwatchLeaderAbsent")
                         .at("/annotations/runbook_url")
                         .asText())
                 .isEqualTo("https://wiki.example/quorum#leader-absent");
-        assertThat(AlertRules.yaml(null)).doesNotContain("runbook_url");
+        assertThat(AlertRules.yaml(Scope.builtIn(), null)).doesNotContain("runbook_url");
     }
 }

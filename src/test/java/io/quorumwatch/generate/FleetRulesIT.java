@@ -108,7 +108,7 @@ class FleetRulesIT {
                                 .flatMap(each -> each.series().stream())
                                 .toList())
                 .and("promql_expr_test", expectations);
-        Files.writeString(directory.resolve("rules.yaml"), AlertRules.yaml(null));
+        Files.writeString(directory.resolve("rules.yaml"), AlertRules.yaml(Scope.builtIn(), null));
         Files.writeString(
                 directory.resolve("tests.json"),
                 Json.encode(Map.of(

@@ -78,7 +78,7 @@ class HalfRestoredLinkTest {
             followerIndex = link == Link.UP ? leaderIndex() : followerIndex;
             for (int member = 0; member < 3; member++) {
                 Instant at = START.plusSeconds(second).plusMillis(10L * member);
-                watch.look(new RecordedLook(
+                watch.look(RecordedLooks.of(
                         1, at, at.plusMillis(2), "m" + member, null, 200, metrics(member, link), false));
             }
         }

@@ -106,7 +106,7 @@ class MissingInputTest {
                         member, member == leader ? 1 : 0, member, 3 - member, second, member == 2 ? startTime : 1000);
         watch.look(
                 metrics == null
-                        ? new RecordedLook(1, at, at.plusMillis(900), "m" + member, ScrapeFailure.TIMEOUT, 0, "", false)
-                        : new RecordedLook(1, at, at.plusMillis(2), "m" + member, null, 200, body + metrics, false));
+                        ? RecordedLooks.of(1, at, at.plusMillis(900), "m" + member, ScrapeFailure.TIMEOUT, 0, "", false)
+                        : RecordedLooks.of(1, at, at.plusMillis(2), "m" + member, null, 200, body + metrics, false));
     }
 }

@@ -46,9 +46,9 @@ class MistypedPortTest {
     private Incident run(boolean running) {
         for (int second = 0; second < 50; second++) {
             Instant at = START.plusSeconds(second);
-            watch.look(new RecordedLook(1, at, at, "m0", null, 200, metrics(0, second, running), false));
-            watch.look(new RecordedLook(1, at, at, "m1", null, 200, metrics(1, second, running), false));
-            watch.look(new RecordedLook(1, at, at, "m2", ScrapeFailure.REFUSED, 0, "", false));
+            watch.look(RecordedLooks.of(1, at, at, "m0", null, 200, metrics(0, second, running), false));
+            watch.look(RecordedLooks.of(1, at, at, "m1", null, 200, metrics(1, second, running), false));
+            watch.look(RecordedLooks.of(1, at, at, "m2", ScrapeFailure.REFUSED, 0, "", false));
         }
         return watch.incidents().get(watch.incidents().size() - 1);
     }

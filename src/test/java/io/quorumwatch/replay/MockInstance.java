@@ -70,8 +70,8 @@ final class MockInstance extends VirtualWatch {
             for (String node : NODES) {
                 look(
                         stopped.contains(node)
-                                ? new RecordedLook(1, time(), time(), node, ScrapeFailure.REFUSED, 0, "", false)
-                                : new RecordedLook(1, time(), time(), node, null, 200, metrics(node), false));
+                                ? RecordedLooks.of(1, time(), time(), node, ScrapeFailure.REFUSED, 0, "", false)
+                                : RecordedLooks.of(1, time(), time(), node, null, 200, metrics(node), false));
             }
         }
     }

@@ -81,11 +81,11 @@ final class NetsyWatch extends VirtualWatch {
     private void look(String node, Instant askedAt) {
         FakeNetsy asked = node.equals(mistaken) ? stranger : cluster;
         if (!asked.runs(node)) {
-            look(new RecordedLook(1, askedAt, askedAt.plusMillis(1), node, ScrapeFailure.REFUSED, 0, "", false));
+            look(RecordedLooks.of(1, askedAt, askedAt.plusMillis(1), node, ScrapeFailure.REFUSED, 0, "", false));
         } else if (!asked.answers(node)) {
-            look(new RecordedLook(1, askedAt, askedAt.plus(GIVEN_UP), node, ScrapeFailure.TIMEOUT, 0, "", false));
+            look(RecordedLooks.of(1, askedAt, askedAt.plus(GIVEN_UP), node, ScrapeFailure.TIMEOUT, 0, "", false));
         } else {
-            look(new RecordedLook(1, askedAt, askedAt.plusMillis(2), node, null, 200, asked.page(node), false));
+            look(RecordedLooks.of(1, askedAt, askedAt.plusMillis(2), node, null, 200, asked.page(node), false));
         }
     }
 }

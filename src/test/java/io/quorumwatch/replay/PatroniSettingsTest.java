@@ -103,7 +103,7 @@ class PatroniSettingsTest {
                 "status", json("'state': 'running', 'timeline': 1, 'dcs_last_seen': 1, " + status),
                 "config", json(config),
                 "liveness", json(""));
-        watch.look(new RecordedLook(1, now, now, node, null, 200, "", false, null, responses));
+        watch.look(RecordedLooks.of(1, now, now, node, null, 200, "", false, null, responses));
     }
 
     private static JsonResponse json(String fields) {

@@ -224,7 +224,7 @@ class RestartProofTest {
 
         private RecordedLook scrape(Node node) {
             if (!node.running || !node.portOpen) {
-                return new RecordedLook(1, now, now, node.name, ScrapeFailure.REFUSED, 0, "", false);
+                return RecordedLooks.of(1, now, now, node.name, ScrapeFailure.REFUSED, 0, "", false);
             }
             ObjectNode json = JsonNodeFactory.instance
                     .objectNode()
@@ -235,7 +235,7 @@ class RestartProofTest {
                     .put("synchronous", node.synchronous)
                     .put("needed", needed);
             json.remove(unreadable);
-            return new RecordedLook(
+            return RecordedLooks.of(
                     1,
                     now,
                     now,

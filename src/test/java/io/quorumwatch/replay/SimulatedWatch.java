@@ -6,6 +6,7 @@ import io.quorumwatch.simulate.CommitteeOptions;
 import io.quorumwatch.simulate.Fault;
 import io.quorumwatch.simulate.MemberLog;
 import io.quorumwatch.simulate.SimulatedCommittee;
+import io.quorumwatch.simulate.TestOptions;
 import io.quorumwatch.simulate.VirtualLooks;
 import io.quorumwatch.simulate.VirtualLooks.VirtualLook;
 import java.time.Duration;
@@ -53,7 +54,7 @@ final class SimulatedWatch extends VirtualWatch {
     }
 
     SimulatedWatch(int members, long seed, boolean readsLogs, Names names) {
-        this(CommitteeOptions.demo().withMembers(members).withSeed(seed), readsLogs, names);
+        this(TestOptions.withSeed(CommitteeOptions.demo().withMembers(members), seed), readsLogs, names);
     }
 
     private SimulatedWatch(CommitteeOptions options, boolean readsLogs, Names names) {
@@ -130,7 +131,7 @@ final class SimulatedWatch extends VirtualWatch {
             }
         }
         String body = look.answer().body();
-        look(new RecordedLook(
+        look(RecordedLooks.of(
                 1,
                 look.at(),
                 look.answeredAt(),

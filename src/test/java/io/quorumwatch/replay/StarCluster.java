@@ -192,11 +192,11 @@ final class StarCluster {
 
     private RecordedLook scrape(Member member, Instant at) {
         return switch (member.fault) {
-            case KILLED -> new RecordedLook(1, at, at, member.name, ScrapeFailure.REFUSED, 0, "", false);
+            case KILLED -> RecordedLooks.of(1, at, at, member.name, ScrapeFailure.REFUSED, 0, "", false);
             case FROZEN ->
-                new RecordedLook(1, at, at.plusMillis(900), member.name, ScrapeFailure.TIMEOUT, 0, "", false);
+                RecordedLooks.of(1, at, at.plusMillis(900), member.name, ScrapeFailure.TIMEOUT, 0, "", false);
             case NONE, ISOLATED ->
-                new RecordedLook(
+                RecordedLooks.of(
                         1,
                         at,
                         at.plusMillis(1),

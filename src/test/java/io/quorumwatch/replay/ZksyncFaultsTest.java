@@ -57,7 +57,7 @@ class ZksyncFaultsTest {
             block += 10;
             int status = sum.equals("ready") || sum.equals("affected") ? 200 : 503;
             ScrapeFailure asAPage = ScrapeFailure.ofStatus(status);
-            watch.look(new RecordedLook(1, now, now.plusMillis(80), NODE, asAPage, status, report(), false));
+            watch.look(RecordedLooks.of(1, now, now.plusMillis(80), NODE, asAPage, status, report(), false));
         }
     }
 
@@ -150,8 +150,8 @@ class ZksyncFaultsTest {
         String stopped = report();
         for (int i = 0; i < 20; i++, now = now.plusSeconds(10)) {
             block += 10;
-            both.look(new RecordedLook(1, now, now.plusMillis(80), NODE, null, 200, stopped, false));
-            both.look(new RecordedLook(1, now, now.plusMillis(90), "external-2", null, 200, report(), false));
+            both.look(RecordedLooks.of(1, now, now.plusMillis(80), NODE, null, 200, stopped, false));
+            both.look(RecordedLooks.of(1, now, now.plusMillis(90), "external-2", null, 200, report(), false));
         }
 
         assertThat(both.firing()).containsExactly("sync-behind");

@@ -66,7 +66,7 @@ class ZksyncProgressTest {
             block += blocksPerPoll;
             watch.look(
                     mainDown
-                            ? new RecordedLook(1, now, now, "main", ScrapeFailure.REFUSED, 0, "", false)
+                            ? RecordedLooks.of(1, now, now, "main", ScrapeFailure.REFUSED, 0, "", false)
                             : scrape("main", "ready", JsonObject.of("state_keeper", keeper(block))));
             watch.look(scrape("external", status, external.get()));
         }
@@ -74,7 +74,7 @@ class ZksyncProgressTest {
 
     private RecordedLook scrape(String member, String status, JsonObject components) {
         int code = Set.of("ready", "affected").contains(status) ? 200 : 503;
-        return new RecordedLook(
+        return RecordedLooks.of(
                 1,
                 now,
                 now,

@@ -48,7 +48,7 @@ class ZooKeeperRecordingsTest {
                 "{\"command\": \"server_stats\", \"server_stats\": {\"server_state\": \"leader\", \"last_processed_zxid\": %d}}";
         JsonResponse response = JsonResponse.of(200, StandardCharsets.UTF_8.encode(srvr.formatted(0x5_8000_0007L)));
 
-        watch.look(new RecordedLook(
+        watch.look(RecordedLooks.of(
                 1, Instant.EPOCH, Instant.EPOCH, "z1", null, 200, "", false, null, Map.of("state", response)));
 
         assertThat(watch.clusterState().reading().signals().asMap())

@@ -21,7 +21,7 @@ abstract class CommitteeTest {
 
     static SimulatedCommittee starting(int members, long seed) {
         return new SimulatedCommittee(
-                CommitteeOptions.defaults().withMembers(members).withSeed(seed), START);
+                TestOptions.withSeed(CommitteeOptions.defaults().withMembers(members), seed), START, event -> {});
     }
 
     static String leader(SimulatedCommittee committee) {

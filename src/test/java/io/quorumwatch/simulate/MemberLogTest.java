@@ -69,7 +69,7 @@ class MemberLogTest {
     private final MemberLog log = new MemberLog(CommitteeOptions.defaults());
 
     private SimulatedCommittee committee(long seed) {
-        return new SimulatedCommittee(CommitteeOptions.defaults().withSeed(seed), START, events::add);
+        return new SimulatedCommittee(TestOptions.withSeed(CommitteeOptions.defaults(), seed), START, events::add);
     }
 
     /** Everything that can happen, over several seeds. */

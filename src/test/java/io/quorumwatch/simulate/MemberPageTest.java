@@ -36,8 +36,8 @@ class MemberPageTest extends CommitteeTest {
 
     @Test
     void hasNoNamesButMosaiksOwnWhenTheDocumentedOnesAreNotWanted() {
-        SimulatedCommittee committee =
-                new SimulatedCommittee(CommitteeOptions.defaults().withVocabulary(Vocabulary.PLAIN), START);
+        SimulatedCommittee committee = new SimulatedCommittee(
+                TestOptions.withVocabulary(CommitteeOptions.defaults(), Vocabulary.PLAIN), START, event -> {});
         seconds(committee, 140);
         Set<String> simulated = families(page(committee, leader(committee)));
         assertThat(simulated).noneMatch(each -> each.contains("instance") || each.startsWith("zipnet"));

@@ -16,7 +16,7 @@ public final class Pages {
 
     /** Every sample of a page with these lines. */
     public static Page of(String... lines) {
-        return read(ExpositionParser.forEverything(ExpositionLimits.DEFAULT), String.join("\n", lines) + "\n");
+        return read(ExpositionParser.forEverything(ExpositionLimits.DEFAULT, null), String.join("\n", lines) + "\n");
     }
 
     /** The samples of these families. */

@@ -15,6 +15,7 @@ import io.quorumwatch.health.HealthLedger;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.health.Saying;
 import io.quorumwatch.health.SetClock;
+import io.quorumwatch.health.history.History;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
@@ -22,6 +23,7 @@ import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.web.push.FleetLogIntake;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -93,7 +95,12 @@ final class Site implements AutoCloseable {
                 new IncidentBoard(),
                 request -> {},
                 LogIntake.NONE,
-                List.of());
+                List.of(),
+                new DetailBoard(),
+                new History(),
+                new MaintenanceManager(
+                        null, null, cluster -> null, schedule -> Future.succeededFuture(), new SystemClock()),
+                null);
     }
 
     static Site open() throws Exception {

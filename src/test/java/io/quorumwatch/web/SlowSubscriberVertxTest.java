@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
+import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.health.Saying;
+import io.quorumwatch.health.history.History;
 import io.quorumwatch.incident.IncidentBoard;
+import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -61,7 +65,12 @@ class SlowSubscriberVertxTest {
                 new IncidentBoard(),
                 RoutingContext::next,
                 (cluster, member) -> null,
-                List.of());
+                List.of(),
+                new DetailBoard(),
+                new History(),
+                new MaintenanceManager(
+                        null, null, cluster -> null, schedule -> Future.succeededFuture(), new SystemClock()),
+                null);
         new EventBridge(vertx, limits, sockets, sources, new SystemClock()).mount(router);
         HttpServer server =
                 vertx.createHttpServer(ServerOptions.of(new WebSettings("127.0.0.1", 0, WebConfig.OPEN, limits)));

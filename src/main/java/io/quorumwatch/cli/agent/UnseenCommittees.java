@@ -5,8 +5,6 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.cli.console.Counted;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -27,8 +25,8 @@ public final class UnseenCommittees {
     public static Map<String, String> among(Collection<String> clusters, AgentAddress agent) {
         Map<String, String> unseen = new TreeMap<>();
         for (String cluster : clusters) {
-            String name = URLEncoder.encode(cluster, StandardCharsets.UTF_8).replace("+", "%20");
-            JsonNode whole = agent.get("/api/v1/clusters/" + name).body();
+            JsonNode whole = agent.get("/api/v1/clusters/" + AgentAddress.encode(cluster))
+                    .body();
             for (JsonNode finding : whole.path("findings")) {
                 if (hidesTheCommittee(finding)) {
                     unseen.put(cluster, why(whole, finding.path("reason").asText()));

@@ -61,16 +61,5 @@ public interface LiveLook {
         public TargetLook {
             missing = List.copyOf(missing);
         }
-
-        /** Creates a result without a hint or warning. */
-        public TargetLook(
-                String watched,
-                String member,
-                Duration took,
-                @Nullable String failure,
-                @Nullable String error,
-                List<MissingSignal> missing) {
-            this(watched, member, took, failure, error, missing, null, null);
-        }
     }
 }

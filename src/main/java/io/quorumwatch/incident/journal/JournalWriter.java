@@ -116,15 +116,6 @@ final class JournalWriter implements AutoCloseable {
         recollection.livedAt(now);
     }
 
-    /** Leaves a sign that the agent is there, although there is nothing to write. */
-    void stay(Instant now) throws IOException {
-        if (Files.notExists(present())) {
-            succeed(now); // Somebody has cleared up.
-        }
-        touch(now);
-        recollection.livedAt(now);
-    }
-
     /** The next agent takes the file's time for the one at which this agent lived last. */
     private void touch(Instant now) throws IOException {
         try {

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Parses a profile from YAML. Unknown keys and references are errors. */
@@ -30,21 +29,6 @@ public final class ProfileFile {
             .collect(Collectors.toMap(type -> type.name().toLowerCase(Locale.ROOT), type -> type));
 
     private ProfileFile() {}
-
-    /**
-     * Parses the profile with this name.
-     *
-     * @param text returns the YAML for a name; called for the profile and for those that it extends
-     * @throws InvalidProfileException if a file is invalid
-     */
-    public static Profile read(String name, Function<String, String> text) {
-        Function<String, ProfileLayer> load = each -> new ProfileLayer(each, ProfileNode.parse(each, text.apply(each)));
-        try {
-            return profile(load.apply(name).chain(base -> load.apply(base.text())));
-        } catch (ProfileNode.Invalid e) {
-            throw new InvalidProfileException(e.problem().oneLine());
-        }
-    }
 
     /**
      * Builds a profile from its files, base first.

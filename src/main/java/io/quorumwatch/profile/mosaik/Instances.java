@@ -2,10 +2,8 @@ package io.quorumwatch.profile.mosaik;
 
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.source.exposition.Sample;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,26 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 record Instances(Set<String> names, String ours) {
 
-    private static final String LABEL = "instance";
+    static final String LABEL = "instance";
     private static final String COMMITTED_INDEX = "mosaik_groups_committed_index";
 
     /** Documented families by which a page shows that the member is in an instance's committee. */
     private static final List<String> OF_COMMITTEE =
             List.of("mosaik_groups_leader_is_local", "mosaik_groups_bonds", COMMITTED_INDEX);
-
-    /** The instances that a page names. */
-    static Set<String> on(PageIndex page, Collection<String> documentedFamilies) {
-        Set<String> names = new TreeSet<>();
-        for (String family : documentedFamilies) {
-            for (Sample sample : page.samples(family)) {
-                String name = sample.labels().get(LABEL);
-                if (name != null) {
-                    names.add(name);
-                }
-            }
-        }
-        return names;
-    }
 
     /** The value that the label must have; null when the page does not use it. */
     @Nullable

@@ -70,7 +70,7 @@ public final class MosaikDeriver implements Deriver {
     @Override
     public Derivation derive(Look look, PageIndex page, boolean restarted) {
         String member = look.member().name();
-        Set<String> shown = Instances.on(page, documentedFamilies);
+        Set<String> shown = page.labelValues(documentedFamilies, Instances.LABEL);
         instance.told(shown);
         Instances instances = new Instances(shown, instance.name());
         TicketExpiries.Expiry expiry = tickets.update(member, page, instances.scope(), look.answeredAt());

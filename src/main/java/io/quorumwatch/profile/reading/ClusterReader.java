@@ -60,10 +60,6 @@ public final class ClusterReader implements LookReader {
     private final @Nullable ClusterPeers peers;
     private Instant newest = Instant.MIN;
 
-    public ClusterReader(Profile profile, ClusterConfig cluster, Deriver deriver, Set<String> families) {
-        this(profile, cluster, deriver, families, List.of());
-    }
-
     /** Creates a reader for which a scrape fails if it has the signature of another system. */
     public ClusterReader(
             Profile profile, ClusterConfig cluster, Deriver deriver, Set<String> families, List<Signature> signatures) {

@@ -4,9 +4,14 @@ import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.Sample;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,5 +174,13 @@ public final class PageIndex {
             }
         }
         return null;
+    }
+
+    /** Returns the values that a label has in these families, sorted. */
+    public Set<String> labelValues(Collection<String> families, String label) {
+        return families.stream()
+                .flatMap(family -> samples(family).stream())
+                .flatMap(sample -> Stream.ofNullable(sample.labels().get(label)))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -11,13 +11,11 @@ import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.Sample;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,8 +107,8 @@ public record ProfileReport(
             Signals derived,
             @Nullable String complaint) {
         PageIndex index = PageIndex.of(page, null);
-        Set<String> instances = values(index, profile.documentedFamilies(), INSTANCE);
-        Set<String> groups = values(index, profile.ownFamilies(), GROUP);
+        Set<String> instances = index.labelValues(profile.documentedFamilies(), INSTANCE);
+        Set<String> groups = index.labelValues(profile.ownFamilies(), GROUP);
         String meant =
                 instance == null && instances.size() == 1 ? instances.iterator().next() : instance;
         Scope scope =
@@ -189,18 +187,5 @@ public record ProfileReport(
             return Kind.OVER_TIME;
         }
         return source.documented() ? Kind.DOCUMENTED : Kind.OWN;
-    }
-
-    private static Set<String> values(PageIndex page, Collection<String> families, String label) {
-        Set<String> values = new TreeSet<>();
-        for (String family : families) {
-            for (Sample sample : page.samples(family)) {
-                String value = sample.labels().get(label);
-                if (value != null) {
-                    values.add(value);
-                }
-            }
-        }
-        return values;
     }
 }

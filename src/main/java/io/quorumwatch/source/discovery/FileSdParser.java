@@ -27,10 +27,6 @@ final class FileSdParser {
     private final TargetReader targets;
     private final Set<String> roles;
 
-    FileSdParser(TargetReader targets) {
-        this(targets, false);
-    }
-
     FileSdParser(TargetReader targets, boolean ignoreRoleLabel) {
         this.targets = targets;
         this.roles = ignoreRoleLabel ? Set.of() : targets.roles();

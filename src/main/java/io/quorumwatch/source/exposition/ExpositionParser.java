@@ -68,18 +68,8 @@ public final class ExpositionParser implements PageParser {
         reader = new LineReader(wanted, limits, tally, memory);
     }
 
-    /** Reads every sample, and so validates every line. */
-    public static ExpositionParser forEverything(ExpositionLimits limits) {
-        return new ExpositionParser(
-                new WantedNames(Set.of(), true),
-                new EarlierPages(),
-                new SeriesMemory(limits.rememberedBytes()),
-                limits,
-                null);
-    }
-
-    /** Reads every sample and tells the listener of every line that is left out. */
-    public static ExpositionParser forEverything(ExpositionLimits limits, MalformedListener listener) {
+    /** Reads every sample and tells the listener, if there is one, of every line that is left out. */
+    public static ExpositionParser forEverything(ExpositionLimits limits, @Nullable MalformedListener listener) {
         return new ExpositionParser(
                 new WantedNames(Set.of(), true),
                 new EarlierPages(),

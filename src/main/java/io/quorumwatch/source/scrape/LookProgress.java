@@ -63,14 +63,6 @@ final class LookProgress {
         this.mayTryAgain = extra;
     }
 
-    boolean extra() {
-        return extra;
-    }
-
-    Duration took(long nowNanos) {
-        return Duration.ofNanos(nowNanos - askedNanos);
-    }
-
     Duration timeLeft(long nowNanos) {
         return Duration.ofNanos(deadlineNanos - nowNanos);
     }

@@ -7,9 +7,6 @@ import java.time.Duration;
 @FunctionalInterface
 public interface ScrapeObserver {
 
-    /** Nobody counts. */
-    ScrapeObserver NONE = (look, bytes, took) -> {};
-
     /**
      * A look has ended.
      *

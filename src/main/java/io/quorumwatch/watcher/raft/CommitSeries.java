@@ -25,7 +25,6 @@ final class CommitSeries {
     private long[] answered = new long[FEWEST];
     private double[] indexes = new double[FEWEST];
     private int size;
-    private @Nullable Instant lastAdvance;
 
     /** One value, and the interval in which it was read. */
     record Point(Instant asked, Instant answered, double index) {
@@ -38,9 +37,7 @@ final class CommitSeries {
 
     void add(Instant askedAt, Instant answeredAt, double index) {
         double last = lastIndex();
-        if (size == 0 ? index > 0 : index > last) {
-            lastAdvance = size == 0 ? lastAdvance : answeredAt;
-        }
+        if (size == 0 ? index > 0 : index > last) {}
         if (size == MOST) {
             thinOut(nanos(answeredAt));
         } else if (size == asked.length) {
@@ -84,12 +81,6 @@ final class CommitSeries {
     /** The newest index, or {@code NaN}. */
     double lastIndex() {
         return size == 0 ? Double.NaN : indexes[size - 1];
-    }
-
-    /** When the index was last seen to have moved up; null when it never was. */
-    @Nullable
-    Instant lastAdvance() {
-        return lastAdvance;
     }
 
     /** The newest value that was certainly read before the given instant; null when there is none. */

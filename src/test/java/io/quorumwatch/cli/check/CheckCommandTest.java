@@ -189,8 +189,9 @@ class CheckCommandTest {
         MissingSignal missing =
                 new MissingSignal("leads", List.of("mosaik_groups_leader_is_local"), List.of("leader-absent"));
         Ended ended = live(
-                new TargetLook("acme.mainnet", "s1", Duration.ofMillis(12), null, null, List.of(missing)),
-                new TargetLook("acme.mainnet", "s2", Duration.ofMillis(3), "bad_status", "status 503", List.of()));
+                new TargetLook("acme.mainnet", "s1", Duration.ofMillis(12), null, null, List.of(missing), null, null),
+                new TargetLook(
+                        "acme.mainnet", "s2", Duration.ofMillis(3), "bad_status", "status 503", List.of(), null, null));
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
         assertThat(ended.outLines())
@@ -202,7 +203,7 @@ class CheckCommandTest {
 
     @Test
     void aLiveCheckOfAnsweringTargetsIsFine() throws IOException {
-        assertThat(live(new TargetLook("acme.mainnet", "s1", Duration.ZERO, null, null, List.of()))
+        assertThat(live(new TargetLook("acme.mainnet", "s1", Duration.ZERO, null, null, List.of(), null, null))
                         .code())
                 .isZero();
     }

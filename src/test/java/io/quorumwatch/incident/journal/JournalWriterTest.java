@@ -113,7 +113,7 @@ class JournalWriterTest {
         aMemberGoesDown();
         Instant last = START.plusSeconds(600);
         try (JournalWriter writer = start(START.plusSeconds(1))) {
-            writer.stay(last);
+            writer.write(List.of(), List.of(), last);
         }
         assertThat(afterARestart(last.plusSeconds(60)).until()).isEqualTo(last);
     }
@@ -231,7 +231,7 @@ class JournalWriterTest {
             for (JournalFile file : JournalFile.all(directory)) {
                 Files.delete(file.path());
             }
-            writer.stay(START.plusSeconds(5));
+            writer.write(List.of(), List.of(), START.plusSeconds(5));
         }
         assertThat(afterARestart(START.plusSeconds(6)).clusters()).hasSize(1);
     }

@@ -147,7 +147,7 @@ class HelmChartIT {
 
     @Test
     void acceptsExistingConfigurationAndRuleFiles() throws Exception {
-        String rules = AlertRules.yaml("https://wiki.example/runbook");
+        String rules = AlertRules.yaml(Scope.builtIn(), "https://wiki.example/runbook");
         String manifests = tools.template(
                 "single",
                 "--set-file=config=conf/quorumwatch.yaml",

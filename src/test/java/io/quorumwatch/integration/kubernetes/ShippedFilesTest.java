@@ -24,7 +24,7 @@ class ShippedFilesTest {
 
     @Test
     void theChartContainsTheGeneratedRules() throws IOException {
-        assertCurrent(RULES, AlertRules.yaml(null));
+        assertCurrent(RULES, AlertRules.yaml(Scope.builtIn(), null));
     }
 
     @Test

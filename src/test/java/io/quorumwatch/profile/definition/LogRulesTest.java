@@ -28,7 +28,7 @@ class LogRulesTest {
             """;
 
     private static Profile read(String text) {
-        return ProfileFile.read("p", name -> text);
+        return ProfileTexts.read("p", name -> text);
     }
 
     @Test

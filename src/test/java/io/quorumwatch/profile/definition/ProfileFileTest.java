@@ -62,7 +62,7 @@ class ProfileFileTest {
                 conditions: {round-stall: on}
                 """;
 
-        Profile profile = ProfileFile.read("own", name -> name.equals("base") ? SMALL : own);
+        Profile profile = ProfileTexts.read("own", name -> name.equals("base") ? SMALL : own);
 
         assertThat(profile.name()).isEqualTo("own");
         assertThat(profile.terms().parameters()).containsOnlyKeys("patience", "size", "extra");
@@ -73,7 +73,7 @@ class ProfileFileTest {
 
     @Test
     void refusesAFileThatExtendsItself() {
-        assertThatThrownBy(() -> ProfileFile.read("p", name -> "extends: p"))
+        assertThatThrownBy(() -> ProfileTexts.read("p", name -> "extends: p"))
                 .isInstanceOf(InvalidProfileException.class)
                 .hasMessageStartingWith("p:1: extends: inheritance cycle");
     }
@@ -109,6 +109,6 @@ class ProfileFileTest {
     }
 
     private static Profile read(UnaryOperator<String> change) {
-        return ProfileFile.read("p", name -> change.apply(SMALL));
+        return ProfileTexts.read("p", name -> change.apply(SMALL));
     }
 }

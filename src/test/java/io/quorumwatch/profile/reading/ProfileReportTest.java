@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
-import io.quorumwatch.profile.definition.ProfileFile;
+import io.quorumwatch.profile.definition.ProfileTexts;
 import io.quorumwatch.profile.reading.ProfileReport.Finding;
 import io.quorumwatch.profile.reading.ProfileReport.Kind;
 import io.quorumwatch.source.exposition.Page;
@@ -110,7 +110,7 @@ class ProfileReportTest {
     @Test
     void reportsProfileDefinedSignalsAsFoundOrMissing() {
         Profile profile =
-                ProfileFile.read("p", name -> "signals: {depth: {metrics: queue_depth}, age: {metrics: queue_age}}");
+                ProfileTexts.read("p", name -> "signals: {depth: {metrics: queue_depth}, age: {metrics: queue_age}}");
         ProfileReport report =
                 ProfileReport.of(profile, "member", null, null, Pages.of("queue_depth 3"), Signals.NONE, null);
 

@@ -21,7 +21,8 @@ class DemoConsoleTest {
     private static final Instant START = Instant.parse("2026-11-21T05:46:00Z");
     private static final HealthReport READY = report(HealthStatus.READY, List.of(), null);
 
-    private final SimulatedCommittee committee = new SimulatedCommittee(CommitteeOptions.defaults(), START);
+    private final SimulatedCommittee committee =
+            new SimulatedCommittee(CommitteeOptions.defaults(), START, event -> {});
 
     private static HealthReport report(HealthStatus status, List<String> causes, @Nullable String reason) {
         TreeMap<String, ComponentHealth> components = new TreeMap<>();

@@ -35,7 +35,7 @@ class DemoConsoleVertxTest {
     private final Vertx vertx = Vertx.vertx();
     private final VirtualTime time = new VirtualTime();
     private final SimulatedMembers members =
-            new SimulatedMembers(vertx, new SimulatedCommittee(CommitteeOptions.demo(), START), time);
+            new SimulatedMembers(vertx, new SimulatedCommittee(CommitteeOptions.demo(), START, event -> {}), time);
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final AtomicInteger quits = new AtomicInteger();
     private final DemoConsole console = new DemoConsole(

@@ -32,7 +32,7 @@ class DemoRoutesVertxTest {
     private final Vertx vertx = Vertx.vertx();
     private final VirtualTime time = new VirtualTime();
     private final SimulatedMembers members =
-            new SimulatedMembers(vertx, new SimulatedCommittee(CommitteeOptions.demo(), START), time);
+            new SimulatedMembers(vertx, new SimulatedCommittee(CommitteeOptions.demo(), START, event -> {}), time);
     private final HttpClient http = vertx.createHttpClient();
     private int port;
 

@@ -41,7 +41,7 @@ class SimulatedMembersVertxTest {
     private final Vertx vertx = Vertx.vertx();
     private final VirtualTime time = new VirtualTime();
     private final SimulatedMembers members =
-            new SimulatedMembers(vertx, new SimulatedCommittee(CommitteeOptions.demo(), START), time);
+            new SimulatedMembers(vertx, new SimulatedCommittee(CommitteeOptions.demo(), START, event -> {}), time);
     private final HttpClient http = vertx.createHttpClient();
     private final NetClient net = vertx.createNetClient();
 

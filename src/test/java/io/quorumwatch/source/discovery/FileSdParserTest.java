@@ -27,7 +27,8 @@ class FileSdParserTest {
     }
 
     private static Found parse(String name, String text, Access access) throws UnusableException {
-        return new FileSdParser(new TargetReader(TERMS, access)).parse(name, text.getBytes(StandardCharsets.UTF_8));
+        return new FileSdParser(new TargetReader(TERMS, access), false)
+                .parse(name, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static List<String> pages(Found found) {
@@ -169,7 +170,7 @@ class FileSdParserTest {
     void bytesThatAreNoTextAreBroken() {
         byte[] bytes = {'-', ' ', (byte) 0xff, (byte) 0xfe};
 
-        assertThatThrownBy(() -> new FileSdParser(new TargetReader(TERMS, Access.PLAIN)).parse("t.yaml", bytes))
+        assertThatThrownBy(() -> new FileSdParser(new TargetReader(TERMS, Access.PLAIN), false).parse("t.yaml", bytes))
                 .hasMessageStartingWith("broken_file");
     }
 

@@ -32,7 +32,8 @@ class FileSourceTest {
         return new FileSource(
                 new FilePatterns(List.of(patterns), directory, new DirectoryListings(Duration.ZERO, new SystemClock())),
                 new FileSdParser(
-                        new TargetReader(new MemberTerms(Set.of("committee"), "committee", "/metrics"), Access.PLAIN)));
+                        new TargetReader(new MemberTerms(Set.of("committee"), "committee", "/metrics"), Access.PLAIN),
+                        false));
     }
 
     private Path file(String name) {

@@ -45,7 +45,7 @@ class ExpositionFuzzTest {
     @ValueSource(strings = {"etcd-member.prom", "mosaik-member.prom", "mosaik-member-plain.prom"})
     void readsRealPagesAsTheSecondReadingDoes(String name) {
         byte[] page = resource(name);
-        Page everything = compare(ExpositionParser.forEverything(LIMITS), page);
+        Page everything = compare(ExpositionParser.forEverything(LIMITS, null), page);
         assertThat(everything.malformed()).isEmpty();
         assertThat(everything.samples()).hasSizeGreaterThan(30);
     }
@@ -55,7 +55,7 @@ class ExpositionFuzzTest {
     void aChoosyParserReadsTheSameAsOneThatReadsEverything(String name) {
         byte[] page = resource(name);
         List<Sample> all =
-                read(ExpositionParser.forEverything(LIMITS), page).page().samples();
+                read(ExpositionParser.forEverything(LIMITS, null), page).page().samples();
         Set<String> names = Set.copyOf(all.stream().map(Sample::name).toList());
         assertThat(names).hasSizeGreaterThan(10);
         for (String wanted : names) {
@@ -74,10 +74,10 @@ class ExpositionFuzzTest {
     @Test
     void readsATrickyPageTheSameWhereverItIsSplit() {
         byte[] page = bytes(TRICKY);
-        Page whole = compare(ExpositionParser.forEverything(LIMITS), page);
+        Page whole = compare(ExpositionParser.forEverything(LIMITS, null), page);
         assertThat(whole.samples()).hasSize(9);
         assertThat(whole.malformed()).containsOnlyKeys(Malformed.BAD_LABELS, Malformed.BAD_VALUE);
-        ExpositionParser parser = ExpositionParser.forEverything(LIMITS);
+        ExpositionParser parser = ExpositionParser.forEverything(LIMITS, null);
         for (int first = 0; first <= page.length; first++) {
             for (int second : new int[] {first, Math.min(first + 1, page.length), page.length}) {
                 parser.reset();
@@ -107,7 +107,7 @@ class ExpositionFuzzTest {
         Random random = new Random(20260101);
         byte[] tricky = bytes(TRICKY.replace("\n# EOF", "\n"));
         byte[] mosaik = resource("mosaik-member.prom");
-        ExpositionParser sameMember = ExpositionParser.forEverything(LIMITS);
+        ExpositionParser sameMember = ExpositionParser.forEverything(LIMITS, null);
         for (int i = 0; i < 20_000; i++) {
             byte[] page = damaged(i % 10 == 0 ? mosaik : tricky, random);
             assertThat(compare(sameMember, page).bytes()).isEqualTo(page.length);

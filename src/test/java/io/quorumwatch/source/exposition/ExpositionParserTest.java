@@ -138,7 +138,7 @@ class ExpositionParserTest {
 
     @Test
     void aLineAsLongAsAllowedStandsAndALongerOneFailsThePage() {
-        ExpositionParser parser = ExpositionParser.forEverything(new ExpositionLimits(20, 5, 5, 1000));
+        ExpositionParser parser = ExpositionParser.forEverything(new ExpositionLimits(20, 5, 5, 1000), null);
         for (int chunk : new int[] {1, 7, 20, 21, 1000}) {
             assertThat(readInChunks(parser, bytes("a 1\nbcdefghijklmnopqr 1\n"), chunk)
                             .failure())
@@ -178,7 +178,7 @@ class ExpositionParserTest {
 
     @Test
     void nothingOfAFailedOrUnfinishedPageReachesTheNext() {
-        ExpositionParser parser = ExpositionParser.forEverything(new ExpositionLimits(10, 5, 5, 1000));
+        ExpositionParser parser = ExpositionParser.forEverything(new ExpositionLimits(10, 5, 5, 1000), null);
         assertThat(parser.accept(bytes("a 1\nb 2\nrest"), 0, 12)).isNull();
         assertThat(read(parser, bytes("c 3\n"))).isEqualTo(everything("c 3\n"));
         assertThat(read(parser, bytes("much too long 3\n")).failure()).isEqualTo(ScrapeFailure.LINE_TOO_LONG);
@@ -187,7 +187,7 @@ class ExpositionParserTest {
 
     @Test
     void insistsOnResetAfterFinish() {
-        ExpositionParser parser = ExpositionParser.forEverything(LIMITS);
+        ExpositionParser parser = ExpositionParser.forEverything(LIMITS, null);
         assertThat(parser.finish().failure()).isNull();
         assertThatThrownBy(parser::finish).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> assertThat(parser.accept(new byte[1], 0, 1)).isNull())
@@ -196,7 +196,7 @@ class ExpositionParserTest {
 
     @Test
     void readsOnlyTheRangeOfTheArray() {
-        ExpositionParser parser = ExpositionParser.forEverything(LIMITS);
+        ExpositionParser parser = ExpositionParser.forEverything(LIMITS, null);
         byte[] array = bytes("garbage\na 1\nb 2\ngarbage");
         assertThat(parser.accept(array, 8, 16)).isNull();
         assertThat(parser.finish()).isEqualTo(everything("a 1\nb 2\n"));

@@ -46,7 +46,7 @@ final class Reading {
     }
 
     static PageResult everything(String page) {
-        return read(ExpositionParser.forEverything(ExpositionLimits.DEFAULT), bytes(page));
+        return read(ExpositionParser.forEverything(ExpositionLimits.DEFAULT, null), bytes(page));
     }
 
     /** The samples of a page that must stand and must have no malformed line. */
@@ -70,7 +70,7 @@ final class Reading {
         System.arraycopy(bytes("good 1\n"), 0, page, 0, 7);
         System.arraycopy(line, 0, page, 7, line.length);
         System.arraycopy(bytes("\nok 2"), 0, page, 7 + line.length, 5);
-        PageResult result = read(ExpositionParser.forEverything(ExpositionLimits.DEFAULT), page);
+        PageResult result = read(ExpositionParser.forEverything(ExpositionLimits.DEFAULT, null), page);
         assertThat(result.failure()).isNull();
         assertThat(result.page().samples())
                 .extracting(Sample::name)

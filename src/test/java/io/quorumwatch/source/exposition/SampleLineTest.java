@@ -183,7 +183,8 @@ class SampleLineTest {
     void acceptsAsManyLabelsAsAllowedAndLeavesOutALineWithMore() {
         ExpositionLimits two = new ExpositionLimits(1000, 2, 10, 1000);
         PageResult result = Reading.read(
-                ExpositionParser.forEverything(two), bytes("m{a=\"1\",b=\"2\"} 1\nm{a=\"1\",b=\"2\",c=\"3\"} 2\n"));
+                ExpositionParser.forEverything(two, null),
+                bytes("m{a=\"1\",b=\"2\"} 1\nm{a=\"1\",b=\"2\",c=\"3\"} 2\n"));
         assertThat(result.failure()).isNull();
         assertThat(result.page().samples()).extracting(Sample::value).containsExactly(1.0);
         assertThat(result.page().malformed())

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a parser keeps from page to page must save work and never change an answer. */
 class SeriesMemoryTest {
 
-    private final ExpositionParser parser = ExpositionParser.forEverything(ExpositionLimits.DEFAULT);
+    private final ExpositionParser parser = ExpositionParser.forEverything(ExpositionLimits.DEFAULT, null);
 
     @Test
     void readsLabelsOnceForAllPages() {
@@ -188,7 +188,7 @@ class SeriesMemoryTest {
 
     @Test
     void worksWithoutAnyMemory() {
-        ExpositionParser forgetful = ExpositionParser.forEverything(new ExpositionLimits(1000, 5, 10, 0));
+        ExpositionParser forgetful = ExpositionParser.forEverything(new ExpositionLimits(1000, 5, 10, 0), null);
         String page = "m{a=\"b\"} 1\nn 2\nm{a=\"b\"} 3\n";
         assertThat(read(forgetful, bytes(page))).isEqualTo(everything(page));
         assertThat(read(forgetful, bytes(page))).isEqualTo(everything(page));

@@ -43,7 +43,7 @@ class TimestampTest {
 
     @Test
     void itIsSecondsOnAPageThatIsDeclaredOpenMetrics() {
-        ExpositionParser parser = ExpositionParser.forEverything(ExpositionLimits.DEFAULT);
+        ExpositionParser parser = ExpositionParser.forEverything(ExpositionLimits.DEFAULT, null);
         parser.reset(ExpositionFormat.OPENMETRICS);
         byte[] page = bytes("a 1 1795240000\n");
         assertThat(parser.accept(page, 0, page.length)).isNull();

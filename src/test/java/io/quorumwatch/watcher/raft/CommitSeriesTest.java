@@ -32,7 +32,6 @@ class CommitSeriesTest {
         assertThat(series.at(START)).isNaN();
         assertThat(series.exceeded(0)).isNull();
         assertThat(series.before(START)).isNull();
-        assertThat(series.lastAdvance()).isNull();
     }
 
     @Test
@@ -51,7 +50,6 @@ class CommitSeriesTest {
                 .isEqualTo(new CommitSeries.Point(at(3), at(3).plusMillis(20), 30));
         assertThat(series.exceeded(45)).isEqualTo(at(5).plusMillis(20));
         assertThat(series.exceeded(90)).isNull();
-        assertThat(series.lastAdvance()).isEqualTo(at(9).plusMillis(20));
     }
 
     @Test
