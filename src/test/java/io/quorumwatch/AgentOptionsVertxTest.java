@@ -108,6 +108,19 @@ class AgentOptionsVertxTest {
     }
 
     @Test
+    void failingScrapesKeepTheirReleasedReason(Vertx vertx) {
+        Agent agent = new Agent(new AgentOptions().addCluster("kv", "etcd", "127.0.0.1:1"));
+        var unused = vertx.deployVerticle(agent).await();
+
+        Eventually.passes(
+                "most scrapes fail",
+                Waiting.LIMIT,
+                () -> assertThat(agent.health().components().values())
+                        .extracting(component -> component.reason())
+                        .contains("most-looks-fail"));
+    }
+
+    @Test
     void refusesSeveralInstances(Vertx vertx) throws Exception {
         DeploymentOptions two = new DeploymentOptions()
                 .setConfig(servingCluster(vertx).toJson())

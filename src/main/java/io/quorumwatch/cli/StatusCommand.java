@@ -218,6 +218,12 @@ final class StatusCommand implements Callable<Integer> {
             case "majority-unseen" -> "the agent cannot reach a majority of the members";
             case "leader-unknown" -> "it is not known yet which member leads";
             case "member-hidden" -> "a member does not respond, but may be running";
+            case "cannot-see" -> "the agent cannot see enough members";
+            case "unconfirmed" -> "it served until a moment ago; an election may be under way";
+            case "booting" -> "the members are starting";
+            case "no-leader" -> "not serving: no leader has a quorum";
+            case "writes-failing" -> "not serving: the write check fails";
+            case "members-failing" -> "not serving: every member fails its clients, or the leader cannot commit";
             case "backfilling" -> "earlier blocks are still being scanned";
             case "paused" -> "the agent was paused";
             case "clock-jumped" -> "the agent's clock jumped";
@@ -260,7 +266,7 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private static boolean blind(String reason) {
-        return reason.equals("stale")
+        return reason.equals("cannot-see")
                 || Arrays.stream(UnknownReason.values())
                         .anyMatch(each -> each.word().equals(reason));
     }

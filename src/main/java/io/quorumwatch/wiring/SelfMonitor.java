@@ -112,7 +112,7 @@ final class SelfMonitor extends VerticleBase implements ScrapeObserver {
         health.note(
                 "scrape",
                 sum.mostFail() ? HealthStatus.AFFECTED : HealthStatus.READY,
-                sum.mostFail() ? "most-scrapes-fail" : null,
+                sum.mostFail() ? "most-looks-fail" : null,
                 Map.of("members", sum.members(), "failing", sum.failing()));
     }
 

@@ -192,6 +192,8 @@ class StatusCommandTest {
         "not_ready, acme/leader not_ready leader-absent,            2",
         "not_ready, acme/leader not_ready stale,                    3",
         "not_ready, acme/leader not_ready not-looked-yet,           3",
+        "not_ready, acme/service not_ready cannot-see,              3",
+        "not_ready, acme/service not_ready no-leader,               2",
         "shutting_down, acme/leader ready,                          3"
     })
     void theExitCodeTellsHowBadItIsAndWhetherItCanBeTold(String status, String component, int code) {
