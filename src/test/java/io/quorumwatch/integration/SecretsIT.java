@@ -64,7 +64,7 @@ class SecretsIT {
         collectFiles("recording");
 
         String basic = Base64.getEncoder().encodeToString(("u:" + MARKER).getBytes(StandardCharsets.UTF_8));
-        assertThat(credentialsReceived).contains("Bearer " + MARKER, "Basic " + basic);
+        assertThat(credentialsReceived).contains("Bearer " + MARKER, "Bearer write" + MARKER, "Basic " + basic);
         Pattern leak = Pattern.compile("(?i)" + MARKER + "|\033|" + Pattern.quote(basic));
         Map<String, String> leaks = new TreeMap<>();
         outputs.forEach((name, text) -> leak.matcher(text)
@@ -232,6 +232,8 @@ class SecretsIT {
                                         "2s",
                                         "thresholds",
                                         Map.of("member-unready", "0s"),
+                                        "write-check",
+                                        Map.of("bearer-token", "write" + MARKER),
                                         "bearer-token-file",
                                         secret,
                                         "members",
@@ -245,7 +247,11 @@ class SecretsIT {
     private void respond(HttpServerRequest request, String body) {
         credentialsReceived.add(String.valueOf(request.getHeader("Authorization")));
         String kind = request.path().split("/", -1)[1];
-        String echo = "\033[2Jrejected " + request.uri();
+        String authorization = String.valueOf(request.getHeader("Authorization"));
+        // Without the escape, which would make the agent drop the whole text.
+        String echo = authorization.contains("write")
+                ? "rejected " + authorization + " at " + request.uri()
+                : "\033[2Jrejected " + request.uri();
         var response = request.response();
         var unused = switch (kind) {
             case "hook", "am" -> {

@@ -19,6 +19,7 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -48,6 +49,7 @@ public final class Checker {
             Requests requests,
             AccessFiles files,
             String userAgent,
+            Consumer<HttpConnection> onConnect,
             BooleanSupplier overloaded) {}
 
     private final Shared shared;

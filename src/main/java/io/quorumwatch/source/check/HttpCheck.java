@@ -54,6 +54,7 @@ record HttpCheck(CheckSpec spec) implements Check {
                 .putHeader(HttpHeaders.USER_AGENT, run.shared().userAgent());
         return run.shared().requests().open(endpoint, options).compose((HttpClientRequest request) -> {
             run.onEnd(request.connection()::close);
+            run.shared().onConnect().accept(request.connection());
             request.setURI(endpoint.requestTarget(path));
             if ("".equals(token)) {
                 request.headers().remove(HttpHeaders.AUTHORIZATION);

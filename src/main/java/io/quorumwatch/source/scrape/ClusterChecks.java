@@ -44,6 +44,7 @@ public final class ClusterChecks {
                         connector.requests,
                         connector.access,
                         settings.userAgent(),
+                        TlsSessions::manage,
                         overloaded);
     }
 

@@ -120,8 +120,7 @@ final class Connector {
         // connection itself; the one that we have only passes requests on to it.
         HttpConnection itself = connection.exceptionHandler(ignored -> {});
         TcpKeepAlive.enable(itself);
-        TlsSessions.preventResumption(itself);
-        TlsSessions.closeWithSession(itself);
+        TlsSessions.manage(itself);
         RequestOptions scrape = new RequestOptions().setURI(request.getURI()).setHeaders(request.getHeaders());
         return new Opened(connection, scrape, BodyTap.of(itself));
     }

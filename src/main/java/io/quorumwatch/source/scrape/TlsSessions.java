@@ -17,11 +17,17 @@ final class TlsSessions {
 
     private TlsSessions() {}
 
+    /** Call for every new connection to a member. */
+    static void manage(HttpConnection connection) {
+        preventResumption(connection);
+        closeWithSession(connection);
+    }
+
     /**
      * A resumed session skips the certificate exchange, which would hide both expiry and renewal. The JDK cannot disable resumption for
      * one client, so cached sessions get the shortest lifetime instead.
      */
-    static void preventResumption(HttpConnection connection) {
+    private static void preventResumption(HttpConnection connection) {
         SSLSession session = connection.sslSession();
         if (session != null && session.getSessionContext() != null) {
             session.getSessionContext().setSessionTimeout(1);
@@ -32,7 +38,7 @@ final class TlsSessions {
      * A response without a length ends with the connection. A server such as Patroni sends close_notify and then waits for the client's,
      * which Netty does not send by itself.
      */
-    static void closeWithSession(HttpConnection connection) {
+    private static void closeWithSession(HttpConnection connection) {
         ChannelHandlerContext vertx = VertxInternals.channel(connection);
         if (vertx != null && connection.isSsl()) {
             vertx.pipeline().addBefore(vertx.name(), null, new ChannelInboundHandlerAdapter() {

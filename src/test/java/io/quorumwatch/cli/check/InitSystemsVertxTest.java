@@ -100,6 +100,17 @@ class InitSystemsVertxTest {
     }
 
     @Test
+    void aSystemThatCanHideFailingWritesGetsACommentButNoWriteCheck(Vertx vertx) throws Exception {
+        serve(vertx, "patroni");
+
+        assertThat(init(members.get(0).address()).outLines())
+                .filteredOn(line -> line.contains("write-check: true"))
+                .singleElement()
+                .asString()
+                .startsWith("# patroni");
+    }
+
+    @Test
     void allVaultNodesNeedNoToken(Vertx vertx) throws Exception {
         serve(vertx, "vault");
 

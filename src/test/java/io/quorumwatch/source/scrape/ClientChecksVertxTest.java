@@ -18,6 +18,8 @@ import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.junit5.VertxExtension;
 import java.time.Instant;
 import java.util.List;
@@ -122,6 +124,36 @@ class ClientChecksVertxTest {
             member.put("/kv", 200, "ok");
         }
         assertThat(readings).noneMatch(MemberReading::seen);
+    }
+
+    /** A resumed session keeps its creation time, and would hide an expired certificate. */
+    @Test
+    void aLaterCheckDoesNotResumeTheTlsSession() throws Exception {
+        String tls = "src/test/resources/tls/member";
+        List<Long> sessions = new CopyOnWriteArrayList<>();
+        int port = vertx.createHttpServer(new HttpServerOptions()
+                        .setSsl(true)
+                        .setKeyCertOptions(new PemKeyCertOptions()
+                                .setCertPath(tls + ".pem")
+                                .setKeyPath(tls + ".key")))
+                .requestHandler(request -> {
+                    if (request.path().equals("/kv")) {
+                        sessions.add(request.sslSession().getCreationTime());
+                    }
+                    var unused = request.response().end("up 1\n");
+                })
+                .listen(0, "127.0.0.1")
+                .await(Waiting.SECONDS, TimeUnit.SECONDS)
+                .actualPort();
+
+        var unused = check(
+                "checks: {read: {path: /kv}}",
+                "probe-every: 1500ms, tls: {insecure-skip-verify: true},",
+                "https://127.0.0.1:" + port);
+
+        Eventually.passes(
+                "a second check", Waiting.LIMIT, () -> assertThat(sessions).hasSizeGreaterThan(1));
+        assertThat(sessions.get(1)).isNotEqualTo(sessions.get(0));
     }
 
     @Test
