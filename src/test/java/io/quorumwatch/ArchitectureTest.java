@@ -215,7 +215,17 @@ class ArchitectureTest {
     @Test
     void whatCommandsShareKnowsNoneOfThem() {
         onlyKnows("cli.console", "config", "log");
-        onlyKnows("cli.inspect", "bus", "client", "catalogue", "config", "profile", "source", "cli.console");
+        onlyKnows(
+                "cli.inspect",
+                "bus",
+                "client",
+                "catalogue",
+                "config",
+                "profile",
+                "source",
+                "time",
+                "cli.agent",
+                "cli.console");
         noClasses()
                 .that()
                 .resideInAPackage(in("cli.agent"))

@@ -19,7 +19,9 @@ import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.scrape.Inquiry;
 import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.PageFormat;
+import io.quorumwatch.source.scrape.RequestPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -106,14 +108,26 @@ public final class InspectCommand implements Callable<Integer> {
                                 ExpositionLimits.DEFAULT)
                         .get();
         Inquiry inquiry = meaning == null ? null : meaning.explainer.inquiry(meaning.profile);
-        PageResult result = pages == PageFormat.NONE
-                ? new PageResult(null, Page.EMPTY)
-                : PageSource.read(place, pages, parser, inquiry);
+        Profile json = meaning == null ? null : meaning.explainer.withRequestsOrPeers(meaning.profile);
+        Map<String, JsonResponse> responses = responses(json);
+        RequestPlan all = json == null ? RequestPlan.NONE : json.json().plan();
+        RequestPlan plan = new RequestPlan(
+                all.requests().stream()
+                        .filter(each -> !responses.containsKey(each.name()))
+                        .toList(),
+                all.defaultPath());
+        PageResult result = new PageResult(null, Page.EMPTY);
+        if (PageSource.isAddress(place)
+                && (pages != PageFormat.NONE || !plan.requests().isEmpty())) {
+            Look scrape = new MemberSource(pages, parser, inquiry, plan).scrape(place);
+            responses.putAll(scrape.responses());
+            result = pages == PageFormat.NONE ? result : new PageResult(scrape.failure(), scrape.page());
+        } else if (pages != PageFormat.NONE) {
+            result = PageSource.readFile(place, pages, parser);
+        }
         if (result.failure() != null) {
             throw CommandFailure.failed(unusable(pages, result.failure(), findings));
         }
-        Profile json = meaning == null ? null : meaning.explainer.withRequestsOrPeers(meaning.profile);
-        Map<String, JsonResponse> responses = responses(json);
         Page page = json == null ? result.page() : json.json().addTo(result.page(), responses);
         if (page.samples().isEmpty()) {
             console.err().println("quorumwatch: warning: no samples found");
@@ -162,7 +176,7 @@ public final class InspectCommand implements Callable<Integer> {
             mustBeOneOf("request", name, requests.keySet());
             responses.put(name, ResponseSource.read(Objects.requireNonNull(requests.get(name)), file));
         });
-        return json != null && live ? ResponseSource.fetch(json, place, responses) : responses;
+        return responses;
     }
 
     private static boolean failsScrape(Profile json, Map<String, JsonResponse> responses) {

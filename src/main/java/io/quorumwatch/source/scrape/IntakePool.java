@@ -24,7 +24,10 @@ final class IntakePool implements AutoCloseable {
     private boolean closed;
 
     IntakePool(PageFormat format, Set<String> wanted, ScrapeSettings settings) {
-        Supplier<PageParser> parsers = format.parsers(wanted, settings.limits());
+        this(format, format.parsers(wanted, settings.limits()), settings);
+    }
+
+    IntakePool(PageFormat format, Supplier<PageParser> parsers, ScrapeSettings settings) {
         this.format = format;
         this.mostBytes = settings.bodyBytes();
         this.maker = () -> new PageIntake(parsers.get(), settings);

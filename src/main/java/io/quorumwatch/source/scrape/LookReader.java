@@ -4,10 +4,13 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.exposition.ExpositionLimits;
+import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.rpc.RpcSession;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,11 @@ public interface LookReader {
     /** What to ask the member in each look; null when it shows a page, as nearly all do. Asked for once while the member stays. */
     default @Nullable Inquiry inquiry(MemberConfig member) {
         return null;
+    }
+
+    /** The parsers for a single scrape. */
+    default Supplier<PageParser> parsers(ExpositionLimits limits) {
+        return format().parsers(wantedFamilies(), limits);
     }
 
     /** The JSON requests to send with the scrapes. */

@@ -103,7 +103,7 @@ public final class SingleLooks extends VerticleBase {
             this.cluster = cluster;
             connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
             reader = readers.apply(cluster);
-            intakes = new IntakePool(reader.format(), reader.wantedFamilies(), settings);
+            intakes = new IntakePool(reader.format(), reader.parsers(settings.limits()), settings);
             clients = new ScrapeClient.Factory(cluster.name(), reader, connector, intakes, settings, clock);
         }
 

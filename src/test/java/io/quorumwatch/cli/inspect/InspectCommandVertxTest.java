@@ -62,7 +62,7 @@ class InspectCommandVertxTest {
                 .end());
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines()).singleElement().asString().contains("returned HTTP 302");
+        assertThat(ended.errLines()).singleElement().asString().contains("status 302");
     }
 
     @Test
@@ -74,7 +74,7 @@ class InspectCommandVertxTest {
         });
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines()).singleElement().asString().contains("more than 64 MiB");
+        assertThat(ended.errLines()).singleElement().asString().contains("too_many_samples");
     }
 
     @Test
@@ -98,7 +98,7 @@ class InspectCommandVertxTest {
         Ended ended = cli.run("inspect", "http://nobody.invalid/metrics", "--samples");
 
         assertThat(ended.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(ended.errLines()).singleElement().asString().contains("unknown host");
+        assertThat(ended.errLines()).singleElement().asString().contains(": dns");
     }
 
     @Test
@@ -128,7 +128,7 @@ class InspectCommandVertxTest {
         assertThat(ended.errLines())
                 .singleElement()
                 .asString()
-                .contains("check that the member uses TLS")
+                .contains("the server does not use TLS")
                 .doesNotContain("Exception");
     }
 
