@@ -27,7 +27,8 @@ public final class Consul implements SystemUnderTest {
     private static final int RPC_PORT = 8300;
 
     private static final String MANAGEMENT_TOKEN = "00000000-0000-4000-8000-000000000001";
-    private static final String POLICY = "agent_prefix \"\" { policy = \"read\" }\noperator = \"read\"";
+    private static final String POLICY = "agent_prefix \"\" { policy = \"read\" }\noperator = \"read\""
+            + "\nkey \"quorumwatch/check\" { policy = \"write\" }";
 
     private final Path program;
 
@@ -92,11 +93,23 @@ public final class Consul implements SystemUnderTest {
         return Http.send(member, HTTP_PORT, request, body, "X-Consul-Token: " + MANAGEMENT_TOKEN);
     }
 
-    private record Servers(Path program, Testbed testbed) implements Cluster {
+    private record Servers(Path program, Testbed testbed) implements Secured {
 
         @Override
         public void start(Host member) {
-            Path configuration = member.write("consul.hcl", """
+            String tls = tls(member, HTTP_PORT, """
+                    ca_file = "%s"
+                    cert_file = "%s"
+                    key_file = "%s"
+                    verify_incoming = true
+                    verify_outgoing = true
+                    verify_server_hostname = true
+                    ports { http = -1, https = 8500 }
+                    """, "server.dc1.consul");
+            Path configuration = member.write(
+                    "consul.hcl",
+                    tls
+                            + """
                     node_name = "%1$s"
                     data_dir = "%2$s/data"
                     bind_addr = "%3$s"
@@ -115,14 +128,14 @@ public final class Consul implements SystemUnderTest {
                       }
                     }
                     """.formatted(
-                            member.name(),
-                            member.disk(),
-                            member.address(),
-                            testbed.hosts().size(),
-                            testbed.hosts().stream()
-                                    .map(host -> '"' + host.address() + '"')
-                                    .collect(Collectors.joining(", ")),
-                            MANAGEMENT_TOKEN));
+                                            member.name(),
+                                            member.disk(),
+                                            member.address(),
+                                            testbed.hosts().size(),
+                                            testbed.hosts().stream()
+                                                    .map(host -> '"' + host.address() + '"')
+                                                    .collect(Collectors.joining(", ")),
+                                            MANAGEMENT_TOKEN));
             member.start(List.of(program.toString(), "agent", "-config-file=" + configuration));
         }
 
@@ -134,12 +147,12 @@ public final class Consul implements SystemUnderTest {
                     first,
                     "PUT /v1/acl/token",
                     JsonObject.of("Policies", List.of(JsonObject.of("Name", "quorumwatch"))));
-            first.write("token", token.json().path("SecretID").asText());
+            saveToken(token.json().path("SecretID").asText());
         }
 
         @Override
-        public List<String> settings() {
-            return List.of("bearer-token-file: " + testbed.hosts().get(0).disk().resolve("token"));
+        public Undo revokeAgentCredentials() {
+            return replaceToken();
         }
 
         @Override
@@ -162,7 +175,7 @@ public final class Consul implements SystemUnderTest {
 
         @Override
         public String configuration(Host member) {
-            return "{name: %s, metrics: 'http://%s:%d'}".formatted(member.name(), member.address(), HTTP_PORT);
+            return "{name: %s, metrics: '%s://%s:%d'}".formatted(member.name(), scheme(), member.address(), HTTP_PORT);
         }
     }
 }

@@ -27,7 +27,8 @@ public final class Nomad implements SystemUnderTest {
     private static final int RPC_PORT = 4647;
 
     private static final String MANAGEMENT_TOKEN = "00000000-0000-4000-8000-000000000001";
-    private static final String POLICY = "agent { policy = \"read\" }\noperator { policy = \"read\" }";
+    private static final String POLICY = "agent { policy = \"read\" }\noperator { policy = \"read\" }"
+            + "\nnamespace \"default\" { variables { path \"quorumwatch/check\" { capabilities = [\"destroy\"] } } }";
 
     private final Path program;
 
@@ -81,11 +82,25 @@ public final class Nomad implements SystemUnderTest {
         return Http.send(member, HTTP_PORT, request, body, "X-Nomad-Token: " + MANAGEMENT_TOKEN);
     }
 
-    private record Servers(Path program, Testbed testbed) implements Cluster {
+    private record Servers(Path program, Testbed testbed) implements Secured {
 
         @Override
         public void start(Host member) {
-            Path configuration = member.write("nomad.hcl", """
+            String tls = tls(member, HTTP_PORT, """
+                    tls {
+                      http = true
+                      rpc = true
+                      verify_server_hostname = true
+                      verify_https_client = true
+                      ca_file = "%s"
+                      cert_file = "%s"
+                      key_file = "%s"
+                    }
+                    """, "server.global.nomad");
+            Path configuration = member.write(
+                    "nomad.hcl",
+                    tls
+                            + """
                     name = "%s"
                     data_dir = "%s/data"
                     bind_addr = "%s"
@@ -105,13 +120,13 @@ public final class Nomad implements SystemUnderTest {
                       client_auto_join = false
                     }
                     """.formatted(
-                            member.name(),
-                            member.disk(),
-                            member.address(),
-                            testbed.hosts().size(),
-                            testbed.hosts().stream()
-                                    .map(host -> '"' + host.address() + '"')
-                                    .collect(Collectors.joining(", "))));
+                                            member.name(),
+                                            member.disk(),
+                                            member.address(),
+                                            testbed.hosts().size(),
+                                            testbed.hosts().stream()
+                                                    .map(host -> '"' + host.address() + '"')
+                                                    .collect(Collectors.joining(", "))));
             member.start(List.of(program.toString(), "agent", "-config=" + configuration));
         }
 
@@ -122,12 +137,12 @@ public final class Nomad implements SystemUnderTest {
             require(first, "POST /v1/acl/policy/quorumwatch", JsonObject.of("Name", "quorumwatch", "Rules", POLICY));
             Http.Response token = require(
                     first, "POST /v1/acl/token", JsonObject.of("Type", "client", "Policies", List.of("quorumwatch")));
-            first.write("token", token.json().path("SecretID").asText());
+            saveToken(token.json().path("SecretID").asText());
         }
 
         @Override
-        public List<String> settings() {
-            return List.of("bearer-token-file: " + testbed.hosts().get(0).disk().resolve("token"));
+        public Undo revokeAgentCredentials() {
+            return replaceToken();
         }
 
         /** Nomad skips the Raft log if a variable keeps its value. */
@@ -152,7 +167,7 @@ public final class Nomad implements SystemUnderTest {
 
         @Override
         public String configuration(Host member) {
-            return "{name: %s, metrics: 'http://%s:%d'}".formatted(member.name(), member.address(), HTTP_PORT);
+            return "{name: %s, metrics: '%s://%s:%d'}".formatted(member.name(), scheme(), member.address(), HTTP_PORT);
         }
     }
 }

@@ -53,7 +53,8 @@ public final class Vault implements SystemUnderTest {
     public Cluster create(Testbed testbed, List<Fault> faults) {
         List<String> kinds = faults.stream().map(Fault::kind).toList();
         // The agent's token is optional, so the lab tests both ways.
-        boolean hasToken = Scenarios.further().stream().map(Fault::kind).anyMatch(kinds::contains);
+        boolean hasToken = testbed.isSecure()
+                || Scenarios.further().stream().map(Fault::kind).anyMatch(kinds::contains);
         return new VaultNodes(program, testbed, kinds.contains(AUDIT), hasToken);
     }
 

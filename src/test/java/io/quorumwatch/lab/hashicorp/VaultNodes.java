@@ -1,7 +1,6 @@
 package io.quorumwatch.lab.hashicorp;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -17,11 +16,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A Vault cluster whose nodes are unsealed as soon as they start, as by an operator's script. */
-final class VaultNodes implements Cluster {
+final class VaultNodes implements Secured {
 
     private static final int API_PORT = 8200;
     private static final int CLUSTER_PORT = 8201;
-    private static final String POLICY = "path \"sys/storage/raft/configuration\" { capabilities = [\"read\"] }";
+    private static final String POLICY = "path \"sys/storage/raft/configuration\" { capabilities = [\"read\"] }"
+            + "\npath \"cubbyhole/quorumwatch\" { capabilities = [\"create\", \"update\"] }";
     private static final Duration SETUP = Duration.ofSeconds(90);
 
     private final Path program;
@@ -56,26 +56,43 @@ final class VaultNodes implements Cluster {
     }
 
     private void startSealed(Host member) {
+        String listener = tls(member, API_PORT, """
+                tls_require_and_verify_client_cert = true
+                tls_client_ca_file = "%s"
+                tls_cert_file = "%s"
+                tls_key_file = "%s"
+                """);
+        String join = tls(member, API_PORT, """
+                leader_ca_cert_file = "%s"
+                leader_client_cert_file = "%s"
+                leader_client_key_file = "%s"
+                """);
         Path configuration = member.write("vault.hcl", """
-                api_addr = "http://%1$s:8200"
+                api_addr = "%5$s://%1$s:8200"
                 cluster_addr = "https://%1$s:8201"
                 disable_mlock = true
                 listener "tcp" {
                   address = "%1$s:8200"
-                  tls_disable = true
+                  %6$s
                   telemetry { unauthenticated_metrics_access = true }
                 }
                 storage "raft" {
                   path = "%2$s"
                   node_id = "%3$s"
-                  retry_join { leader_api_addr = "http://%4$s:8200" }
+                  retry_join {
+                    leader_api_addr = "%5$s://%4$s:8200"
+                    %7$s
+                  }
                 }
                 telemetry { disable_hostname = true }
                 """.formatted(
                         member.address(),
                         member.disk(),
                         member.name(),
-                        testbed.hosts().get(0).address()));
+                        testbed.hosts().get(0).address(),
+                        scheme(),
+                        listener.isEmpty() ? "tls_disable = true" : listener,
+                        join));
         // Every node writes its audit log to the same path, so each starts in its own directory.
         member.start(
                 List.of("env", "--chdir=" + member.disk(), program.toString(), "server", "-config=" + configuration));
@@ -108,7 +125,7 @@ final class VaultNodes implements Cluster {
             String request = "{\"policies\":[\"quorumwatch\"],\"no_default_policy\":true}";
             Http.Response created =
                     Http.retry("Vault creates a token", () -> send(first, "POST /v1/auth/token/create", request));
-            first.write("token", created.json().at("/auth/client_token").asText());
+            saveToken(created.json().at("/auth/client_token").asText());
         }
         if (audits) {
             testbed.hosts()
@@ -124,13 +141,6 @@ final class VaultNodes implements Cluster {
                                 .at("/data/voters")
                                 .size()
                         == testbed.hosts().size());
-    }
-
-    @Override
-    public List<String> settings() {
-        return agentHasToken
-                ? List.of("bearer-token-file: " + testbed.hosts().get(0).disk().resolve("token"))
-                : List.of();
     }
 
     @Override
@@ -151,7 +161,7 @@ final class VaultNodes implements Cluster {
 
     @Override
     public String configuration(Host member) {
-        return "{name: %s, metrics: 'http://%s:%d'}".formatted(member.name(), member.address(), API_PORT);
+        return "{name: %s, metrics: '%s://%s:%d'}".formatted(member.name(), scheme(), member.address(), API_PORT);
     }
 
     Undo stepDown(Host leader) {

@@ -1,0 +1,66 @@
+package io.quorumwatch.lab.hashicorp;
+
+import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.testbed.Commands;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Undo;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the three systems share: a token file for the agent, and mutual TLS in a secure testbed. */
+interface Secured extends Cluster {
+
+    default String scheme() {
+        return testbed().isSecure() ? "https" : "http";
+    }
+
+    /** The template with the authority, certificate and key of this member, or nothing without TLS. */
+    default String tls(Host member, int port, String template, String... dnsNames) {
+        if (!testbed().isSecure()) {
+            return "";
+        }
+        var certificates = testbed().certificates(dnsNames);
+        member.useTls(port, certificates);
+        return template.formatted(certificates.authority(), certificates.certificate(member), certificates.key(member));
+    }
+
+    default Path tokenFile() {
+        return testbed().files().resolve("token");
+    }
+
+    default void saveToken(String token) {
+        try {
+            Files.writeString(tokenFile(), token);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Gives the agent a token that the servers do not know, which is what a revoked one is. */
+    default Undo replaceToken() {
+        Commands.run("cp %1$s %1$s.valid", tokenFile());
+        saveToken("00000000-0000-4000-8000-00000000dead");
+        return () -> Commands.run("mv %1$s.valid %1$s", tokenFile());
+    }
+
+    @Override
+    default List<String> settings() {
+        List<String> settings = new ArrayList<>();
+        if (Files.exists(tokenFile())) {
+            settings.add("bearer-token-file: " + tokenFile());
+        }
+        if (testbed().isSecure()) {
+            settings.add(testbed().certificates().agentSetting());
+        }
+        return settings;
+    }
+
+    @Override
+    default void reloadCertificates(Host member) {
+        Commands.run("kill -HUP %d", member.pid());
+    }
+}
