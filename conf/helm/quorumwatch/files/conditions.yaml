@@ -5,7 +5,7 @@ consul: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, 
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
   connections-failing, certificate-expiring, member-booting, crash-loop, watcher-blind,
-  cluster-not-ready, autopilot-unhealthy, apply-backlog]
+  cluster-not-ready, autopilot-unhealthy, leaders-falling, apply-backlog]
 etcd: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
   history-diverging, history-lost, member-lagging, catch-up-stuck, commit-frozen,
@@ -14,7 +14,7 @@ etcd: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-mi
   member-not-serving, member-down, connections-failing, certificate-expiring, member-booting,
   member-hung, crash-loop, watcher-blind, cluster-not-ready, grpc-requests-failing,
   grpc-error-rate-high, grpc-requests-slow, database-growing, database-fragmented,
-  file-descriptors-low]
+  file-descriptors-low, requests-expensive]
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, message-invalid, cross-safety-violated, message-undeclared, message-unverified,
   messages-unread, finality-violated, chain-stalled, watcher-blind, cluster-not-ready,
@@ -42,7 +42,7 @@ nomad: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, b
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
   connections-failing, certificate-expiring, member-booting, crash-loop, watcher-blind,
-  cluster-not-ready, autopilot-unhealthy, apply-backlog]
+  cluster-not-ready, autopilot-unhealthy, leaders-falling, apply-backlog]
 patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, member-lagging,
   catch-up-stuck, no-serving-member, member-not-serving, member-down, connections-failing,
@@ -53,7 +53,7 @@ vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, b
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
   connections-failing, certificate-expiring, crash-loop, watcher-blind, cluster-not-ready,
-  node-sealed, node-removed, node-uninitialized, audit-failing, autopilot-unhealthy,
+  node-sealed, node-removed, node-uninitialized, audit-failing, requests-stuck, autopilot-unhealthy,
   apply-backlog, file-descriptors-low]
 zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,

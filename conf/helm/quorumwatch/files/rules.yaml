@@ -471,6 +471,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: more than one member reports being the leader{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Two or more members report being the leader. If they could reach each other, this would resolve within one election timeout. Check the network between the members that report being the leader. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchLeadersFalling
+        expr: quorumwatch:condition_firing:alerting{condition="leaders-falling"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the server sees leaders elected that commit nothing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Each new leader steps down at once, as it does when it cannot write its log. This text quotes default thresholds; the cluster's may differ. Check the free space and health of every server's data disk (`df`, `dmesg | tail`). Do not delete Raft files to make room. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchLocalDbRebuilt
         expr: quorumwatch:condition_firing:alerting{condition="local-db-rebuilt"}
         labels:
@@ -807,6 +814,20 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: Connected Replicas do not count towards the quorum{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The Primary has more replication streams than healthy Replicas. This text quotes default thresholds; the cluster's may differ. To identify the Replica, search the log of the node on its host for "marking replica|follow stream". Then check its disk and network latency. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchRequestsExpensive
+        expr: quorumwatch:condition_firing:alerting{condition="requests-expensive"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the member is busy with slow requests{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: More than 0.5 requests a second take over 100 ms, although the disk is fast. This text quotes default thresholds; the cluster's may differ. Find the clients that send expensive requests, such as scans of many keys, and limit or stop them. Search the log of the member on its host for "took too long". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchRequestsStuck
+        expr: quorumwatch:condition_firing:alerting{condition="requests-stuck"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: requests pile up on the Vault leader, and nothing is committed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: More than 5 requests are waiting, their number grows, and few finish. This text quotes default thresholds; the cluster's may differ. Check whether the disk of the node on its host still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it does, `vault read sys/in-flight-req` shows which requests wait. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchResourcesOutsideBaseline
         expr: quorumwatch:condition_firing:alerting{condition="resources-outside-baseline"}
         labels:

@@ -28,7 +28,7 @@ remedies:
         - &majority Do not restart servers on the majority side.
     - if: [detail.majority=true]
       step: [*sides, *majority]
-    - step: [*sides, "Do not restart any server, because that does not reconnect them."]
+    - step: [*sides, "Do not restart any server, because that does not reconnect them.", "If they are connected, check every disk (`df`): a leader that cannot write steps down."]
   member-stopped:
     - step:
         - "{start}."

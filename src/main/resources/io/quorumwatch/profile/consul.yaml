@@ -11,6 +11,17 @@ requests:
   # Forwarded to the leader. Without one it blocks for 7 s.
   autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s}
 
+checks:
+  # The leader confirms its quorum for a consistent read. An absent node needs no permission.
+  read: {path: "/v1/catalog/node/quorumwatch?consistent"}
+  write:
+    method: PUT
+    path: /v1/kv/quorumwatch/check
+    body: "1"
+    expect: "true"
+    hint: Give the token the policy `key "quorumwatch/check" { policy = "write" }`.
+    blind-spot: a leader whose disk hangs can go unnoticed
+
 parameters:
   # Consul draws it from between 1 s and 2 s, times raft_multiplier, which is 5 by default.
   election-timeout: {type: duration, default: 10s}
@@ -69,6 +80,17 @@ rules:
       Run `consul operator autopilot state` (before Consul 1.9, request /v1/operator/autopilot/health) to find the server,
       then check its CPU load, its disk and its network.
     blind-spot: Give the agent's token the policy `operator = "read"`.
+  # The term of an isolated server can rise too, but it learns of no leader.
+  leaders-falling:
+    concern: raft
+    value: {rate: term, window: 30s}
+    above: 0.06
+    when: [{value: {unchanged: commit-index}, above: 10s}, {value: {rate: hears-leader, window: 30s}, above: 0}]
+    for: {warning: 3s, clear-after: 10s}
+    summary: "{member} sees leaders elected that commit nothing"
+    description: Each new leader steps down at once, as it does when it cannot write its log.
+    remedy: Check the free space and health of every server's data disk (`df`, `dmesg | tail`). Do not delete Raft files to make room.
+    explains: [leader-absent, leader-churn, no-serving-member, member-not-serving, partition, bond-missing, bond-flapping, quorum-lost, quorum-margin]
   apply-backlog:
     concern: raft
     value: fsm-pending

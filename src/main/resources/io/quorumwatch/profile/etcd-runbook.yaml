@@ -195,6 +195,12 @@ causes:
       current, name that host and come from the authority in --peer-trusted-ca-file; check those of its peers too. Replace the files of
       --peer-cert-file and --peer-key-file, which etcd reads for every new connection. Do not restart any member until then. If the
       certificates are valid, check that the peers can reach that port.
+  client-overload:
+    summary: Expensive requests from clients keep a member busy.
+    when: [requests-expensive]
+    explains: [member-down, connections-failing, connectivity, leadership, progress, load]
+    remedy: >-
+      Find the clients that send expensive requests, such as scans of many keys, and limit or stop them. {log:took too long}.
 
 remedies:
   database-fragmented:

@@ -93,6 +93,9 @@ group-signals:
     - {metrics: [grpc_server_handled_total], how: zero-when-present}
   grpc-p99:
     - {metrics: [grpc_server_handling_seconds], how: p99, labels: {grpc_type: unary}, not-labels: {grpc_method: Defragment}}
+  # Requests that took over 100 ms, reads included.
+  slow-applies:
+    - {metrics: [etcd_server_slow_apply_total]}
   # Does not increase while an alarm is armed.
   database-writes:
     - {metrics: [etcd_mvcc_put_total]}
@@ -159,7 +162,7 @@ charts:
   database: {title: Database size, signal: database-bytes, unit: bytes}
 
 restart-advice:
-  ignore: [database-growing, database-fragmented, file-descriptors-low]
+  ignore: [requests-expensive, database-growing, database-fragmented, file-descriptors-low]
   refuse:
     - {signal: defragmenting, of: any, message: "{member} is defragmenting and serves no requests. Wait until it has finished."}
     - signal: peer-certificate-wrong-name
@@ -244,3 +247,12 @@ rules:
     description: "The share of the file descriptor limit that is in use is above {threshold}. etcd stops accepting clients 150 below the limit."
     remedy: "Find the client that leaks connections with `ss -tn` on {host}, or raise LimitNOFILE for etcd."
     explains: [connections-failing]
+  # A slow disk or a starved process also applies slowly, but neither uses the CPU meanwhile.
+  requests-expensive:
+    concern: member
+    value: {rate: slow-applies, window: 15s}
+    above: 0.5
+    when: [{value: {rate: cpu-seconds, window: 15s}, above: 0.1}, {value: fsync-mean-seconds, below: 0.02}]
+    for: {warning: 3s, clear-after: 10s}
+    summary: "{member} is busy with slow requests"
+    description: "More than {threshold} requests a second take over 100 ms, although the disk is fast."

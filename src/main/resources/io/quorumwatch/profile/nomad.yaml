@@ -11,6 +11,17 @@ requests:
   # Forwarded to the leader. Without one it blocks for 5 s.
   autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s}
 
+checks:
+  # Forwarded to the leader. Nomad has no read that confirms a quorum.
+  read: {path: /v1/operator/scheduler/configuration, hint: 'Give the token the policy `operator { policy = "read" }`.'}
+  # Deleting an absent variable is committed like any write, and stores nothing.
+  write:
+    method: DELETE
+    path: /v1/var/quorumwatch/check
+    statuses: [200, 204]
+    hint: Give the token the capability `destroy` on the variable quorumwatch/check in the default namespace.
+    blind-spot: a leader whose disk hangs goes unnoticed
+
 parameters:
   # Nomad draws it from between 1 s and 2 s, times raft_multiplier.
   election-timeout: {type: duration, default: 2s}
@@ -70,6 +81,17 @@ rules:
       Run `nomad operator autopilot health` (before Nomad 1.8, `nomad operator api /v1/operator/autopilot/health`) to find the server,
       then check its CPU load, its disk and its network.
     blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
+  # The term of an isolated server can rise too, but it learns of no leader.
+  leaders-falling:
+    concern: raft
+    value: {rate: term, window: 30s}
+    above: 0.06
+    when: [{value: {unchanged: commit-index}, above: 10s}, {value: {rate: hears-leader, window: 30s}, above: 0}]
+    for: {warning: 3s, clear-after: 10s}
+    summary: "{member} sees leaders elected that commit nothing"
+    description: Each new leader steps down at once, as it does when it cannot write its log.
+    remedy: Check the free space and health of every server's data disk (`df`, `dmesg | tail`). Do not delete Raft files to make room.
+    explains: [leader-absent, leader-churn, no-serving-member, member-not-serving, partition, bond-missing, bond-flapping, quorum-lost, quorum-margin]
   apply-backlog:
     concern: raft
     value: fsm-pending

@@ -55,7 +55,7 @@ remedies:
         - &majority Do not restart nodes on the majority side.
     - if: [detail.majority=true]
       step: [*sides, *majority]
-    - step: [*sides, "Do not restart any node, because that does not reconnect them."]
+    - step: [*sides, "Do not restart any node, because that does not reconnect them.", "If they are connected, check every disk (`df`): a leader that cannot write steps down."]
   member-stopped: "{start}, then run `vault operator unseal` against it, unless it has auto-unseal."
   unmonitored-member-down: >-
     Find {detail.id} with `vault operator raft list-peers`, start and unseal it if it is down, and make sure that the agent's configuration

@@ -23,6 +23,18 @@ setup-hints:
       Vault responds, but not with metrics; it needs telemetry { disable_hostname = true } in its configuration, and
       telemetry { unauthenticated_metrics_access = true } in its listener
 
+checks:
+  # Vault reads without consensus and audits each read, so a read would cost much and prove no more.
+  connect: {path: /v1/sys/health, statuses: [200, 429, 472, 473, 474]}
+  # A cubbyhole belongs to its token, needs no mount and is deleted with the token.
+  write:
+    path: /v1/cubbyhole/quorumwatch
+    body: '{"check": "1"}'
+    statuses: [200, 204]
+    needs-credentials: true
+    hint: Use a service token whose policy grants create and update on cubbyhole/quorumwatch.
+    blind-spot: a leader whose disk hangs keeps its health at 200
+
 parameters:
   # Vault draws it from between 1 s and 2 s, times performance_multiplier, which is 5 by default.
   election-timeout: {type: duration, default: 10s}
@@ -52,6 +64,8 @@ signals:
   # Vault fails a request that it cannot audit, and still passes its health check. The counters appear with the first request.
   unready:
     - {metrics: [vault_audit_log_request_failure, vault_audit_log_request_count], how: mostly-failing, only-when-leading: true, by-one-member: true}
+  in-flight: [{metrics: [vault_core_in_flight_requests], not-labels: {cluster: ""}, only-when-leading: true, by-one-member: true}]
+  handled: [{metrics: [vault_core_handle_request_count], how: sum, only-when-leading: true, by-one-member: true}]
   start-time: [{metrics: [process_start_time_seconds]}]
   process-activity: [{metrics: [process_cpu_seconds_total]}]
   open-fds: [{metrics: [process_open_fds]}]
@@ -120,6 +134,24 @@ rules:
       Free space on the audit volume of {member} (`df`) by archiving old logs, or repair the destination of its audit device. Send Vault SIGHUP if you replace the
       file. Disabling the device would lose the salt of its hashes.
     explains: [member-not-serving]
+  # Reads also keep requests in flight without commits, but they finish. A hanging plugin looks like a hanging disk, so this is no proof
+  # of an outage.
+  requests-stuck:
+    concern: raft
+    scope: leader
+    value: in-flight
+    above: 5
+    when:
+      - {value: {unchanged: commit-index}, above: 15s}
+      - {value: {rate: in-flight, window: 15s}, above: 0.1}
+      - {value: {ratio: [{rate: handled, window: 15s}, in-flight]}, below: 0.2}
+    for: {warning: 5s, page: 15s, clear-after: 10s}
+    summary: requests pile up on the Vault leader, and nothing is committed
+    description: More than {threshold} requests are waiting, their number grows, and few finish.
+    remedy: >-
+      Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it does,
+      `vault read sys/in-flight-req` shows which requests wait.
+    explains: [no-serving-member, member-not-serving]
   autopilot-unhealthy:
     concern: raft
     scope: leader

@@ -155,6 +155,9 @@ class IncidentPromisesTest {
     }
 
     private void check(Incident incident) {
+        assertThat(incident.firstCause().next())
+                .as("a present cause ranks above a recovered one: %s", incident)
+                .doesNotContain("Still active");
         boolean pages = incident.conditions().stream()
                 .anyMatch(each -> each.firing() && each.severity().pages());
         boolean pageEnded = !pages && paging.remove(incident.watched());

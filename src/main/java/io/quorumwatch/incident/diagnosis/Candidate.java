@@ -3,6 +3,8 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import java.util.List;
@@ -86,6 +88,20 @@ record Candidate(
                 && !isDormant()
                 && reach.happenedAt() == null
                 && !explained.isEmpty();
+    }
+
+    /** Whether its fault lasts and is more than a guess or a side effect. */
+    boolean needsAction(Runbook runbook) {
+        CauseSpec spec = runbook.cause(id.cause());
+        return !isDormant()
+                && reach.happenedAt() == null
+                && switch (status) {
+                    case ACTIVE, FALLBACK -> true;
+                    case EARLIER -> !explained.isEmpty();
+                    case SECONDARY ->
+                        spec != null && !spec.when().isEmpty() && spec.likelihood() == Likelihood.VERY_LIKELY;
+                    case RECOVERED, GUESS, UNKNOWN -> false;
+                };
     }
 
     /** Whether the fault has ended, or comes and goes and is absent at this moment. */

@@ -85,10 +85,10 @@ public final class CauseFinder {
         if (ranking.stream().anyMatch(Candidate::isCertain)) {
             ranking.sort(Comparator.comparing(history::wasBlip));
         }
-        putPresentBeforeDormant(ranking);
         ranking.removeIf(candidate ->
                 (candidate.status() == Status.FALLBACK || candidate.status().isPast())
                         && history.get(candidate.id()) == null);
+        putPresentBeforeDormant(ranking, now);
         if (ranking.isEmpty()) {
             ranking.add(UnknownCause.of(file, firing));
         }
@@ -186,9 +186,9 @@ public final class CauseFinder {
         return first.reach().tentative() ? second.plus(first) : first.plus(second);
     }
 
-    private static void putPresentBeforeDormant(List<Candidate> ranking) {
+    private void putPresentBeforeDormant(List<Candidate> ranking, Instant now) {
         int end = ranking.size();
-        while (end > 0 && !ranking.get(end - 1).isPresent()) {
+        while (end > 0 && !ranking.get(end - 1).isPresent() && !history.needsAction(ranking.get(end - 1), now)) {
             end--;
         }
         ranking.subList(0, end).sort(Comparator.comparing(Candidate::isDormant));

@@ -71,6 +71,11 @@ final class CauseGraph {
         if (cause.equals(Cause.PLANNED_WORK)) {
             return PlannedWork.canInclude(file, condition);
         }
+        if (condition.equals(Condition.NO_SERVING_MEMBER.key())
+                && (explains(cause, Condition.MEMBER_NOT_SERVING.key())
+                        || explains(cause, Condition.LEADER_ABSENT.key()))) {
+            return true;
+        }
         // Between its starts, a member in a crash loop is a stopped one.
         CauseSpec spec = file.runbook().cause(cause.equals(Condition.CRASH_LOOP.key()) ? Cause.MEMBER_STOPPED : cause);
         return cause.equals(condition) || (spec != null && spec.explains().contains(condition));

@@ -253,6 +253,11 @@ final class CauseHistory {
         return cause != null && cause.endedWithin(CONFIRMATION) && !candidate.is(Cause.MEMBER_STOPPED);
     }
 
+    /** Whether the fault is present. One whose conditions are only pending must have lasted, because every start passes through some. */
+    boolean needsAction(Candidate candidate, Instant now) {
+        return candidate.needsAction(file.runbook()) && (!candidate.reach().tentative() || isConfirmed(candidate, now));
+    }
+
     boolean isRestored(CauseId id) {
         EstablishedCause cause = established.get(id);
         return cause != null && cause.isRestored();

@@ -5,7 +5,6 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -186,7 +185,7 @@ final class CauseReport {
                 .orElse(now);
         String progress = "This fault ended at " + Fact.time(ended) + ". ";
         for (Candidate other : ranking) {
-            if (needsAction(other)) {
+            if (history.needsAction(other, now)) {
                 return progress + "Still active: " + other.id().cause() + ". " + renderer.render(other.step());
             }
         }
@@ -209,17 +208,6 @@ final class CauseReport {
         return verdict.severity() == Severity.CRITICAL
                 && file.runbook().causes().stream()
                         .noneMatch(cause -> cause.when().contains(verdict.condition()));
-    }
-
-    private boolean needsAction(Candidate candidate) {
-        CauseSpec spec = file.runbook().cause(candidate.id().cause());
-        return switch (candidate.status()) {
-            case ACTIVE, FALLBACK -> true;
-            case EARLIER ->
-                candidate.reach().happenedAt() == null && !candidate.explained().isEmpty();
-            case SECONDARY -> spec != null && !spec.when().isEmpty() && spec.likelihood() == Likelihood.VERY_LIKELY;
-            case RECOVERED, GUESS, UNKNOWN -> false;
-        };
     }
 
     private boolean shouldClear(Verdict verdict, Candidate cause) {

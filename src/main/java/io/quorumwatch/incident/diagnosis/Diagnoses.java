@@ -32,6 +32,7 @@ public final class Diagnoses {
             new SlowLinkDiagnosis(),
             new SightDiagnosis(),
             new StartDiagnosis(),
+            new ClientCheckDiagnosis(),
             new ConditionDiagnosis());
 
     private final List<Diagnosis> all = new ArrayList<>(GENERIC);

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
@@ -36,6 +37,17 @@ public final class ProcessFacts {
     /** Whether its name led to it before, and is not known any more. */
     static boolean lostItsName(MemberCase member) {
         return member.look().failure() == ScrapeFailure.DNS && member.page() != null;
+    }
+
+    /** Why the latest TLS handshake failed, for a scrape or beside a kept-alive connection that still works; empty if none did. */
+    static String tlsError(MemberCase member) {
+        if (!member.answers()) {
+            return member.look().failure() == ScrapeFailure.TLS
+                    ? String.valueOf(member.look().failureText())
+                    : "";
+        }
+        Connection probe = member.history().observed().status().connection();
+        return probe != null && probe.failure() == ScrapeFailure.TLS ? ScrapeFailure.TLS.text(probe.error()) : "";
     }
 
     static Fact answersUnusably(MemberCase member) {

@@ -16,11 +16,19 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Mistakes in the agent's own configuration: no members, or the wrong profile, address, scheme, path or credentials. */
 final class SetupDiagnosis implements Diagnosis {
+
+    /** The remedy for each of the handshake errors that {@code TlsTrouble} recognises. */
+    private static final Map<String, String> TLS_ERRORS = Map.of(
+            "requires a trusted client certificate", Cause.CLIENT_CERTIFICATE_REQUIRED,
+            "not signed by a trusted authority", "certificate-untrusted",
+            "does not match the host name", "certificate-untrusted.name",
+            "its certificate has expired", "certificate-expired");
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
@@ -78,9 +86,13 @@ final class SetupDiagnosis implements Diagnosis {
             return Optional.of(
                     proven(Cause.CREDENTIALS_REJECTED, failure, Step.of(Cause.CREDENTIALS_REJECTED, member)));
         }
-        if (member.look().asksForClientCertificate()) {
-            return Optional.of(proven(
-                    Cause.CLIENT_CERTIFICATE_REQUIRED, failure, Step.of(Cause.CLIENT_CERTIFICATE_REQUIRED, member)));
+        String tls = ProcessFacts.tlsError(member);
+        for (Map.Entry<String, String> known : TLS_ERRORS.entrySet()) {
+            if (tls.contains(known.getKey())) {
+                String evidence = "new connections to " + member.name() + " fail: " + tls;
+                return Optional.of(
+                        proven(known.getValue().split("\\.", 2)[0], evidence, Step.of(known.getValue(), member)));
+            }
         }
         // A URL that has worked before is not mistyped.
         if (member.page() != null) {

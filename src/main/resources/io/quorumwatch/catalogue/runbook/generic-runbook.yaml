@@ -14,7 +14,7 @@ causes:
     summary: The agent cannot reach the members, but they may still reach each other.
     explains: [watcher-blind, watcher-paused, member-down, leadership, progress]
     remedy: >-
-      Check the network and DNS on the agent's host (`ip route`, ping a member). Check the {term:cluster} from another host before you
+      Check the network and DNS on the agent's host (`ip route`, ping a member), and that no firewall blocks the port of {url}. Check the {term:cluster} from another host before you
       change anything in it.
   planned-work:
     summary: A maintenance window is open for the member or the {term:cluster}.
@@ -43,10 +43,22 @@ causes:
     remedy: Exempt the agent from the rate limit of {member} or of its proxy, or find the client that uses up the limit.
   client-certificate-required:
     summary: A member requires a client certificate, and the agent has none that it trusts.
-    explains: [member-down, watcher-blind]
+    explains: &unseen [member-down, watcher-blind, connections-failing, no-serving-member]
     remedy: >-
       Set `cert-file` and `key-file` under `tls` for {cluster} in the agent's configuration, with a certificate that {member} trusts and
       that has not expired. Test them with `quorumwatch check --live FILE`.
+  certificate-untrusted:
+    summary: The agent does not accept a member's certificate. Other clients may.
+    explains: *unseen
+    remedy: >-
+      If the certificate of {member} comes from a new authority, add that to `ca-file` under `tls` for {cluster} in the agent's
+      configuration. Otherwise {certificate}.
+  monitoring-port-closed:
+    summary: A member serves its clients, but the agent cannot connect to the port that it scrapes.
+    explains: [member-down, watcher-blind]
+    remedy: >-
+      {member} serves clients, so do not restart it yet. Check its `metrics` URL in the agent's configuration (now {url}), that it listens
+      on that port, and the firewall rules between the agent and {host}.
   wrong-scheme:
     summary: The agent uses HTTP on a member's TLS port, or HTTPS on a port without TLS.
     explains: [member-down, watcher-blind]
@@ -162,6 +174,12 @@ causes:
     likelihood: likely
     explains: [proposals-failing, connectivity, leadership, progress]
     remedy: Check for packet loss and full queues between {member} and its peers (`mtr`, `ss -ti`).
+  client-requests-failing:
+    summary: There is a {term:leader}, but the agent's client checks fail.
+    explains: [no-serving-member, member-not-serving, commit-frozen, proposals-failing]
+    remedy: >-
+      {detail.error} Check the disk of {member} on {host} (`df`, `iostat -x 1 5`, `dmesg | tail`) and the load from clients.
+      {log:error|warn|timed out}.
   unknown:
     summary: No known cause matches the evidence.
     remedy: >-
@@ -174,6 +192,9 @@ remedies:
     {term:cluster} is unknown.
   watcher-cut-off.credentials: "Make the credential and TLS files for {member} readable by the agent: {detail.error}."
   no-members.limit: Raise `agent.max-members` and reload, or move {cluster} to another agent.
+  certificate-untrusted.name: >-
+    The certificate of {member} does not have the name that the agent expects. If it was changed on purpose, set `server-name` under `tls`
+    for {cluster} in the agent's configuration. Otherwise clients may reject it too, so {certificate}.
   wrong-profile.member: Correct the URL of {member} (now {url}). It returns {detail.profile} metrics instead of {profile} metrics.
   wrong-profile.unknown: >-
     Check that {url} is the metrics endpoint of {member} and that {profile} is the right profile. `quorumwatch check --live FILE`
@@ -205,9 +226,9 @@ remedies:
   split-at-start.stuck: >-
     Restart the members one at a time, each only when the previous one responds again. The {term:cluster} started split and has not recovered.
   member-starved.hidden: >-
-    Run `curl -m 5 {url}` on {host}. If it responds at once, a firewall or route is blocking the agent. Otherwise check whether {member}
+    Run `curl -m 5 {url}` on {host}. If it responds at once, a firewall or route is blocking the agent from the port of that `metrics` URL. Otherwise check whether {member}
     is short of CPU or memory (`top`, `vmstat 1`, `dmesg | tail`).
-  unknown.tls: "{certificate}."
+  unknown.tls: "{certificate}. If it is valid, check `ca-file`, `cert-file` and `server-name` under `tls` in the agent's configuration."
   unknown.bad-response: To see what is wrong with the response, {inspect}.
   unknown.moved: Correct the address of {member} in the agent's configuration (now {url}). Its peers reach it, so it is running.
   unknown.unreachable: "{member} is still not responding and may be starting. {log:error|warn|tls|certificate}."

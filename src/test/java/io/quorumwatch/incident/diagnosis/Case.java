@@ -204,7 +204,8 @@ public final class Case {
         ScrapeFailure failure = state.failure;
         MemberReading reading = failure == null
                 ? page(name, state)
-                : MemberReading.failed("acme", name, state.role, now, now, failure, false);
+                : MemberReading.failed("acme", name, state.role, now, now, failure, false)
+                        .with(new Signals.Builder().build(), MemberStatus.NONE.withChecks(state.status.checks()));
         state.restarts = false;
         var unused = file.read(reading);
         agentState = agentState.with(reading);

@@ -1,0 +1,84 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.desk.diagnosis.Diagnosis;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.Truth;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** What client checks show and scrapes do not: a leader that rejects requests, or a member that only the agent's scrapes cannot reach. */
+final class ClientCheckDiagnosis implements Diagnosis {
+
+    private static final String FAILING = "client-requests-failing";
+    private static final String CLOSED = "monitoring-port-closed";
+    private static final Set<String> NOT_RUNNING =
+            Set.of(Cause.MEMBER_STOPPED, Cause.MEMBER_FROZEN, Cause.MEMBER_NEVER_JOINED, Cause.MEMBER_STARVED);
+
+    @Override
+    public List<Hypothesis> consider(CaseFile file, Instant now) {
+        List<Hypothesis> hypotheses = new ArrayList<>();
+        for (MemberCase member : file.members()) {
+            if (isClosed(file, member)) {
+                List<Fact> proof = List.of(runs(member));
+                hypotheses.add(
+                        new Hypothesis(CLOSED, member.name(), proof, proof, List.of(), () -> Step.of(CLOSED, member)));
+            }
+            // Without a leader, checks fail as a consequence.
+            if (file.leaders().contains(member.name())
+                    && member.answers()
+                    && file.stands(Condition.NO_SERVING_MEMBER)) {
+                member.history().observed().checks().stream()
+                        .filter(ClientCheck::failed)
+                        .forEach(check -> hypotheses.add(failing(member, check)));
+            }
+        }
+        return hypotheses;
+    }
+
+    @Override
+    public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
+        MemberCase member = file.member(other.subject());
+        return member != null && NOT_RUNNING.contains(other.cause()) && isClosed(file, member)
+                ? List.of(runs(member))
+                : List.of();
+    }
+
+    /** An earlier check proves nothing. With an external election, the server may have outlived the process that is scraped. */
+    private static boolean isClosed(CaseFile file, MemberCase member) {
+        Instant since = member.failingSince();
+        return since != null
+                && (member.gone()
+                        ? file.plan().catalogue().topology() != Topology.EXTERNAL
+                        : member.look().reachesNobody())
+                && member.history().observed().checks().stream()
+                        .anyMatch(check -> check.passed() && check.at().isAfter(since));
+    }
+
+    private static Fact runs(MemberCase member) {
+        return new Fact(
+                Truth.TRUE,
+                () -> member.name() + " passes its client check, but scraping it fails: "
+                        + member.look().failureText());
+    }
+
+    private static Hypothesis failing(MemberCase leader, ClientCheck check) {
+        String error =
+                "The " + check.kind().word() + " check through " + leader.name() + " fails: \"" + check.error() + "\".";
+        return new Hypothesis(
+                FAILING,
+                null,
+                List.of(new Fact(Truth.TRUE, () -> error)),
+                List.of(),
+                List.of(),
+                () -> Step.of(FAILING, leader).with("error", error));
+    }
+}

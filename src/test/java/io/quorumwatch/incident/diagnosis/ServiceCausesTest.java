@@ -1,0 +1,125 @@
+package io.quorumwatch.incident.diagnosis;
+
+import static io.quorumwatch.bus.Likelihood.LIKELY;
+import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.TlsTrouble;
+import io.quorumwatch.replay.Replayed;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Why a cluster does not serve, or why the agent cannot see that it does. */
+class ServiceCausesTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            etcd/list-storm               | 30  | client-overload       | took too long
+            etcd/list-storm               | 110 | client-overload       | Find the clients
+            consul/all-disks-full         | 80  | leaders-falling       | data disk
+            consul/certificates-expired   | 80  | certificate-expired   | Renew
+            vault/leader-disk-hangs       | 70  | requests-stuck        | disk of vault-3
+            """)
+    void namesTheCauseOnRealServers(String recording, int second, String cause, String step) {
+        RankedCause first =
+                Replayed.of("findings/" + recording).incidentAt(second).firstCause();
+        assertThat(first.cause()).isEqualTo(cause);
+        assertThat(first.next()).contains(step);
+    }
+
+    @Test
+    void aPendingFaultRanksAboveThoseThatHaveEnded() {
+        Replayed run = Replayed.of("findings/patroni/recovered-cause-first");
+        RankedCause first = run.incidentAt(run.secondOf(Instant.parse("2026-12-26T09:51:00Z")))
+                .firstCause();
+        assertThat(first.cause()).isEqualTo("replica-not-streaming");
+    }
+
+    static Stream<Arguments> handshakes() {
+        return Stream.of(
+                Arguments.of(new CertPathBuilderException(), "certificate-untrusted", "`ca-file`"),
+                Arguments.of(
+                        new CertificateException("No name matching m2 found"),
+                        "certificate-untrusted",
+                        "`server-name`"),
+                Arguments.of(
+                        new SSLException("Received fatal alert: certificate_required"),
+                        "client-certificate-required",
+                        "`cert-file`"),
+                Arguments.of(new CertificateExpiredException(), "certificate-expired", "Renew"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("handshakes")
+    void aFailedHandshakeNamesTheSettingEvenWhileScrapesSucceed(Exception thrown, String cause, String step) {
+        Case cluster = Case.of("consul", 3);
+        cluster.status(
+                        MemberStatus.of(new MemberStatus.Connection(
+                                cluster.now(), ScrapeFailure.TLS, TlsTrouble.of(thrown), null)),
+                        "m2")
+                .passes(6)
+                .firesFor("m2", "connections-failing")
+                .ranking()
+                .begins(cause, VERY_LIKELY, "m2")
+                .advises(cause, step);
+    }
+
+    @Test
+    void failingWritesQuoteTheServer() {
+        Case cluster = Case.of("etcd", 3);
+        cluster.status(checked(cluster, ClientCheck.Outcome.FAILED), "m1", "m2", "m3")
+                .passes(1)
+                .fires("no-serving-member")
+                .ranking()
+                .begins("client-requests-failing", LIKELY)
+                .advises("client-requests-failing", "The write check through m1 fails: \"no space\"");
+    }
+
+    @Test
+    void aKnownFaultRanksAboveFailingWrites() {
+        Case cluster = Case.of("etcd", 3);
+        cluster.status(checked(cluster, ClientCheck.Outcome.FAILED), "m1", "m2", "m3")
+                .passes(1)
+                .fires("no-serving-member")
+                .firesFor("m1", "database-full")
+                .ranking()
+                .begins("database-full", VERY_LIKELY, "m1");
+    }
+
+    @Test
+    void onlyACheckThatPassesAfterThePortClosedShowsThatTheMemberRuns() {
+        Case cluster = Case.of("etcd", 3);
+        cluster.status(checked(cluster, ClientCheck.Outcome.PASSED), "m2")
+                .refuses("m2")
+                .passes(5)
+                .firesFor("m2", "member-down");
+        cluster.ranking().doesNotName("monitoring-port-closed");
+
+        cluster.status(checked(cluster, ClientCheck.Outcome.PASSED), "m2")
+                .passes(1)
+                .ranking()
+                .begins("monitoring-port-closed", VERY_LIKELY, "m2")
+                .advises("monitoring-port-closed", "`metrics` URL")
+                .doesNotName("member-stopped");
+    }
+
+    private static MemberStatus checked(Case cluster, ClientCheck.Outcome outcome) {
+        String error = outcome == ClientCheck.Outcome.PASSED ? null : "no space";
+        return MemberStatus.NONE.withChecks(
+                List.of(new ClientCheck(ClientCheck.Kind.WRITE, outcome, cluster.now(), 0.1, error)));
+    }
+}
