@@ -38,8 +38,7 @@ import picocli.CommandLine.Option;
 @Command(
         description = {
             "Record every member's metrics, probe results and logs for 'replay', until stopped.",
-            "A single cluster is recorded into DIR, several into DIR/CLUSTER."
-                    + " Credentials are not recorded. Discovery runs once, at the start."
+            "A single cluster is recorded into DIR, several into DIR/CLUSTER." + " Credentials are not recorded."
         },
         exitCodeList = {
             "0:The --for duration elapsed and the recording is complete",
@@ -97,7 +96,7 @@ final class RecordCommand implements Callable<Integer> {
             AgentRun run = new AgentRun();
             try {
                 AgentConfig found = new DiscoveredMembers(run.vertx(), profiles, clock).of(config, this::discovered);
-                return record(run, found, profiles, signal, time);
+                return record(run, config.clusters(), found, profiles, signal, time);
             } finally {
                 run.stop(() -> {});
                 console.out().flush();
@@ -132,7 +131,13 @@ final class RecordCommand implements Callable<Integer> {
         problems.forEach(problem -> remark(watched + ": discovery failed for " + problem));
     }
 
-    private int record(AgentRun run, AgentConfig config, Profiles profiles, StopSignal signal, Duration time)
+    private int record(
+            AgentRun run,
+            List<ClusterConfig> configured,
+            AgentConfig config,
+            Profiles profiles,
+            StopSignal signal,
+            Duration time)
             throws InterruptedException {
         List<ClusterConfig> clusters = config.clusters();
         checkMembers(clusters);
@@ -141,7 +146,7 @@ final class RecordCommand implements Callable<Integer> {
                 new RecordingReport(console, format.isJson(), clusters, Objects.requireNonNull(directory), clock);
         try {
             Recorder recorder =
-                    new Recorder(clusters, profiles, recording, ScrapeSettings.forVersion(Version.TEXT), clock);
+                    new Recorder(configured, profiles, recording, ScrapeSettings.forVersion(Version.TEXT), clock);
             String id = AgentRun.await(
                     run.vertx().deployVerticle(recorder),
                     START,

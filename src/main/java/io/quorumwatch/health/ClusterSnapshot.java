@@ -18,21 +18,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * One cluster's state and verdicts at one moment. It only refers to both, so it is cheap to make; its views are built when they are read.
  *
- * @param declaredAt since when the cluster is watched
  * @param at when the latest scrape or update arrived
  * @param looked whether every member that was known at first has been scraped, successfully or not
  * @param rounds the rounds of the last hour, the oldest first
  */
 public record ClusterSnapshot(
-        ClusterState state,
-        VerdictTable table,
-        List<RoundPoint> rounds,
-        Instant declaredAt,
-        Instant at,
-        boolean looked) {
+        ClusterState state, VerdictTable table, List<RoundPoint> rounds, Instant at, boolean looked) {
 
     static ClusterSnapshot initial(WatchPlan plan, Instant now) {
-        return new ClusterSnapshot(ClusterState.initial(plan), VerdictTable.EMPTY, List.of(), now, now, false);
+        return new ClusterSnapshot(ClusterState.initial(plan), VerdictTable.EMPTY, List.of(), now, false);
     }
 
     /** Drops the verdicts of concerns that the plan no longer has, because no watcher would. */
@@ -55,7 +49,7 @@ public record ClusterSnapshot(
 
     private ClusterSnapshot next(ClusterState next, VerdictTable verdicts, List<RoundPoint> points, Instant now) {
         boolean scraped = looked || (!next.members().isEmpty() && next.allScraped());
-        return new ClusterSnapshot(next, verdicts, points, declaredAt, now, scraped);
+        return new ClusterSnapshot(next, verdicts, points, now, scraped);
     }
 
     public String name() {

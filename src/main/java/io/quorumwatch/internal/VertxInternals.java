@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
@@ -18,6 +19,9 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.http.HttpServerRequestInternal;
 import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import io.vertx.core.internal.http.WebSocketInternal;
+import io.vertx.core.internal.resolver.NameResolver;
+import io.vertx.core.shareddata.LocalMap;
+import io.vertx.core.shareddata.Shareable;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +78,18 @@ public final class VertxInternals {
         Promise<List<InetSocketAddress>> addresses = Promise.promise();
         ((VertxInternal) vertx).nameResolver().resolveAll(host, addresses::handle);
         return addresses.future();
+    }
+
+    /** Like {@link #resolveAll}, but bypasses the cache. The resolver is shared, and ends with the event loops. */
+    public static Future<List<InetSocketAddress>> resolveUncached(Vertx vertx, String host) {
+        record Uncached(NameResolver resolver) implements Shareable {}
+        var options = new AddressResolverOptions(
+                ((VertxInternal) vertx).nameResolver().options());
+        options.setCacheMinTimeToLive(0).setCacheMaxTimeToLive(0).setCacheNegativeTimeToLive(0);
+        LocalMap<String, Uncached> shared = vertx.sharedData().getLocalMap("quorumwatch.resolvers");
+        return shared.computeIfAbsent("uncached", key -> new Uncached(new NameResolver(vertx, options)))
+                .resolver()
+                .resolveAll(host);
     }
 
     /** Returns a DNS resolver builder that uses the current event loop and the transport of this Vert.x instance. */

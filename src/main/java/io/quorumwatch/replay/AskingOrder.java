@@ -22,6 +22,11 @@ final class AskingOrder {
     /** @param longestLook a look that was asked so long ago has ended */
     AskingOrder(Iterable<String> members, Duration longestLook) {
         this.longestLook = longestLook;
+        expect(members);
+    }
+
+    void expect(Iterable<String> members) {
+        answered.clear();
         members.forEach(member -> answered.put(member, Instant.MIN));
     }
 

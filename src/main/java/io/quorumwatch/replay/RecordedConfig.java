@@ -149,7 +149,7 @@ final class RecordedConfig {
         }
     }
 
-    private static Map<String, Object> member(MemberConfig member) {
+    static Map<String, Object> member(MemberConfig member) {
         Map<String, Object> keys = new LinkedHashMap<>();
         keys.put("name", member.name());
         keys.put("role", member.role());

@@ -2,9 +2,13 @@ package io.quorumwatch.replay;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.JsonSources;
+import io.quorumwatch.source.discovery.DiscoverySettings;
+import io.quorumwatch.source.discovery.MemberDiscovery;
 import io.quorumwatch.source.logs.EventReader;
 import io.quorumwatch.source.logs.LogFollowers;
 import io.quorumwatch.source.logs.LogSettings;
@@ -36,6 +40,9 @@ public final class Recorder extends VerticleBase {
     private final RecordingQueue recording;
     private final ScrapeSettings settings;
     private final AgentClock clock;
+    private final LogFollowers followers;
+    private @Nullable MemberScraper scraper;
+    private final Map<String, ClusterConfig> current = new HashMap<>();
 
     /** @param recording where it goes; closed by whoever made it, when this has been undeployed */
     public Recorder(
@@ -51,21 +58,46 @@ public final class Recorder extends VerticleBase {
         this.recording = recording;
         this.settings = settings.keeping(LARGEST_PAGE);
         this.clock = clock;
+        followers = new LogFollowers(Lines::new, this::hear, LogSettings.in(null), clock);
     }
 
     @Override
     public Future<?> start() {
-        LogFollowers followers = new LogFollowers(Lines::new, this::hear, LogSettings.in(null), clock);
+        MemberDiscovery discovery = new MemberDiscovery(
+                cluster -> MemberLists.terms(profiles, cluster),
+                (asked, found) -> context.runOnContext(now -> {
+                    var unused = apply(found);
+                }),
+                DiscoverySettings.usual(),
+                clock,
+                null);
         // The profile's reader is asked too: it knows which members have been restarted, and the scraper is told.
-        MemberScraper scraper = new MemberScraper(
+        scraper = new MemberScraper(
                 profiles::readerFor,
                 reading -> {},
-                (look, bytes, took) -> recording.add(withoutUnreadText(look)),
+                discovery.observing((look, bytes, took) -> recording.add(withoutUnreadText(look))),
                 settings,
                 clock);
-        return vertx.deployVerticle(followers)
-                .compose(followed -> vertx.deployVerticle(scraper))
-                .compose(scraped -> Future.join(followers.apply(clusters), scraper.apply(clusters)));
+        return vertx.deployVerticle(scraper)
+                .compose(scraping -> vertx.deployVerticle(followers))
+                .compose(following -> vertx.deployVerticle(discovery))
+                .compose(deployed -> discovery.watch(new AgentConfig(
+                        new AgentConfig.AgentSettings("record", null),
+                        new AgentConfig.HttpSettings("", 0, null),
+                        new AgentConfig.NotifySettings(List.of(), List.of()),
+                        clusters)))
+                .compose(this::apply);
+    }
+
+    private Future<?> apply(AgentConfig found) {
+        for (ClusterConfig cluster : found.clusters()) {
+            if (cluster.discover() != null && !cluster.equals(current.put(cluster.name(), cluster))) {
+                recording.add(cluster.name(), new MemberChange(clock.wall(), cluster.members()));
+            }
+        }
+        return Future.join(
+                followers.apply(found.clusters()),
+                Objects.requireNonNull(scraper).apply(found.clusters()));
     }
 
     private Look withoutUnreadText(Look look) {

@@ -102,6 +102,10 @@ public final class RecordingQueue implements AutoCloseable {
         }
     }
 
+    void add(String watched, MemberChange change) {
+        boolean unused = offer(0, () -> writer(watched).add(change));
+    }
+
     /** From now on the member's log is read. */
     void follow(String watched, String member) {
         boolean unused = offer(0, () -> writer(watched).follow(member));

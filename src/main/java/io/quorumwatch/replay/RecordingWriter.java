@@ -77,6 +77,7 @@ final class RecordingWriter implements Closeable {
     static void refuseOccupied(Path directory, ClusterConfig cluster) throws FileAlreadyExistsException {
         List<String> names =
                 new ArrayList<>(List.of(RecordingFiles.PAGES, RecordingFiles.CONFIG, RecordingFormat.FILE));
+        names.add(MemberChange.FILE);
         names.addAll(RecordedConfig.profileFiles(cluster).keySet());
         cluster.members().forEach(member -> names.add(RecordingFiles.readTimesOf(member.name())));
         cluster.members().forEach(member -> names.add(RecordingFiles.logOf(member.name())));
@@ -104,6 +105,12 @@ final class RecordingWriter implements Closeable {
     void add(Look look) throws IOException {
         order.add(look);
         write(look.answeredAt());
+    }
+
+    void add(MemberChange change) throws IOException {
+        order.expect(change.members().stream().map(MemberConfig::name).toList());
+        log(MemberChange.FILE).write(change.line().getBytes(StandardCharsets.UTF_8));
+        flushed = false;
     }
 
     /** From now on the member's log is read; that it says nothing means something then. */

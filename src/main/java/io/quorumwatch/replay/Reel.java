@@ -26,6 +26,8 @@ final class Reel implements Closeable {
     private final RecordedPages pages;
     private final RecordedLogs logs;
     private final Map<String, Boolean> answered = new HashMap<>();
+    private final List<MemberChange> changes;
+    private int nextChange;
     private @Nullable RecordedLook look;
 
     /** From when on lines are left out; {@link Instant#MAX} while there are looks, and where there never was one. */
@@ -38,6 +40,7 @@ final class Reel implements Closeable {
     Reel(Path directory, Set<String> clusters, Collection<String> logged) throws IOException {
         this.directory = directory;
         this.clusters = clusters;
+        changes = MemberChange.read(directory);
         pages = new RecordedPages(directory);
         try {
             logs = new RecordedLogs(directory, logged);
@@ -58,6 +61,19 @@ final class Reel implements Closeable {
     /** When a member is looked at next; {@link Instant#MAX} when none is any more. */
     Instant lookAt() {
         return look == null ? Instant.MAX : look.answeredAt();
+    }
+
+    /** If so, a scrape can end just after its member has left. */
+    boolean followsDiscovery() {
+        return nextChange > 0;
+    }
+
+    /** Takes the next change of members if it is due. */
+    @Nullable
+    MemberChange changeDue(Instant now) {
+        return nextChange < changes.size() && !changes.get(nextChange).at().isAfter(now)
+                ? changes.get(nextChange++)
+                : null;
     }
 
     /** Whether it says anything of this cluster. */

@@ -72,14 +72,13 @@ public final class Replay {
 
         for (ClusterConfig cluster : clusters) {
             Profile profile = profiles.profile(cluster);
-            WatchPlan plan = WatchPlan.of(cluster, profile.voters(), profile.thresholds());
 
             Predicate<String> anothersInstance = OwnInstance.ofOthers(cluster, () -> clusters);
             fresh.add(() -> new ReplayedCluster(
                     cluster,
                     profiles.readerFor(cluster, anothersInstance),
                     profiles.logReaderFor(cluster, anothersInstance),
-                    plan,
+                    members -> WatchPlan.of(members, profile.voters(), profile.thresholds()),
                     sight.of(profile)));
         }
         fresh.forEach(cluster -> this.clusters.add(cluster.get()));
@@ -103,7 +102,8 @@ public final class Replay {
                 now);
         for (int i = 0; previous != null && i < clusters.size(); i++) {
             ClusterMemory memory = previous.memory(clusters.get(i).name(), restartAt);
-            clusters.set(i, fresh.get(i).get());
+            ReplayedCluster before = clusters.set(i, fresh.get(i).get());
+            clusters.get(i).change(before.plan().cluster().members());
             clusters.get(i).resume(memory);
             agent.resume(memory, restartAt);
         }
@@ -190,12 +190,18 @@ public final class Replay {
                 restartAt = now.isBefore(restartAt) ? restartAt : Instant.MAX;
                 follow(reels, now, agent);
             }
+            for (MemberChange change = reel.changeDue(now); change != null; change = reel.changeDue(now)) {
+                for (ReplayedCluster cluster : clustersOf(reel)) {
+                    cluster.change(change.members());
+                }
+                agent.change(clusters.stream().map(ReplayedCluster::plan).toList());
+            }
             RecordedLine line = reel.nextLine();
             if (line != null) {
                 hear(reel, line, agent);
             } else {
                 RecordedLook look = reel.nextLook();
-                if (!read(reel, look, agent)) {
+                if (!read(reel, look, agent) && !reel.followsDiscovery()) {
                     strays.add(look.member());
                 }
             }

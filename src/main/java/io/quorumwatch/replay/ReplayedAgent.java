@@ -101,6 +101,18 @@ final class ReplayedAgent {
         cluster.incidents.restore(memory, at);
     }
 
+    /** Applies plans that differ only in their members. */
+    void change(List<WatchPlan> plans) {
+        aggregation.watch(plans, now);
+        aggregate(Kind.CHANGES, universes.watch(plans, now));
+        for (WatchPlan plan : plans) {
+            Cluster cluster = cluster(plan.watched());
+            cluster.state = cluster.state.withPlan(plan);
+            cluster.incidents.reconfigure(plan);
+            evaluate(cluster, each -> aggregate(Kind.CHANGES, each.judge().change(plan, now)));
+        }
+    }
+
     /** What survives a restart. */
     ClusterMemory memory(String cluster, Instant at) {
         return cluster(cluster).incidents.snapshot(at);

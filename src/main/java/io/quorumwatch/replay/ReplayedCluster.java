@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,8 @@ final class ReplayedCluster {
     private final ClusterConfig cluster;
     private final LookReader reader;
     private final LogReader logs;
-    private final WatchPlan plan;
+    private final Function<ClusterConfig, WatchPlan> planner;
+    private WatchPlan plan;
     private final Supplier<PageParser> newParser;
     /** Families that a page may show and the replay may not see. */
     private final List<String> hidden;
@@ -43,16 +45,34 @@ final class ReplayedCluster {
     private final Map<String, MemberConfig> members = new LinkedHashMap<>();
     private final Map<String, PageParser> parsers = new HashMap<>();
 
-    ReplayedCluster(ClusterConfig cluster, LookReader reader, LogReader logs, WatchPlan plan, FamilyFilter seen) {
+    ReplayedCluster(
+            ClusterConfig cluster,
+            LookReader reader,
+            LogReader logs,
+            Function<ClusterConfig, WatchPlan> planner,
+            FamilyFilter seen) {
         this.cluster = cluster;
         this.reader = reader;
         this.logs = logs;
-        this.plan = plan;
+        this.planner = planner;
+        plan = planner.apply(cluster);
         Set<String> families = new TreeSet<>(reader.wantedFamilies());
         this.hidden = families.stream().filter(family -> !seen.test(family)).toList();
         families.removeIf(hidden::contains);
         this.newParser = reader.format().parsers(families, ExpositionLimits.DEFAULT);
         cluster.members().forEach(member -> members.put(member.name(), member));
+    }
+
+    /** A member of the recorded configuration keeps its log source. */
+    void change(List<MemberConfig> next) {
+        members.clear();
+        next.forEach(member -> members.put(member.name(), member));
+        cluster.members().stream()
+                .filter(member -> member.logs() != null)
+                .forEach(member -> members.replace(member.name(), member));
+        ClusterConfig changed = cluster.withMembers(List.copyOf(members.values()));
+        reader.change(changed);
+        plan = planner.apply(changed);
     }
 
     WatchPlan plan() {

@@ -57,7 +57,7 @@ public final class HostedApi extends VerticleBase {
             }
         });
         HealthRoutes health = new HealthRoutes(new HealthPages(sources.health(), caller));
-        WebFace.routes(host, health, new ProbeRoutes(sources, clock), noBridge -> {}, sources, clock)
+        WebFace.routes(host, health, new ProbeRoutes(sources), noBridge -> {}, sources, clock)
                 .forEach(routes -> routes.mount(router));
         sources.more().forEach(routes -> routes.mount(router));
         return router;

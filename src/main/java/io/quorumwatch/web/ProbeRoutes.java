@@ -1,6 +1,5 @@
 package io.quorumwatch.web;
 
-import io.quorumwatch.time.AgentClock;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 
@@ -11,12 +10,10 @@ final class ProbeRoutes implements RouteSet {
     static final Answer ALIVE = Answer.json(200, Buffer.buffer("{\"status\":\"alive\"}"));
 
     private final WebSources sources;
-    private final AgentClock clock;
     private boolean shuttingDown;
 
-    ProbeRoutes(WebSources sources, AgentClock clock) {
+    ProbeRoutes(WebSources sources) {
         this.sources = sources;
-        this.clock = clock;
     }
 
     /** From now on the agent is not ready, but alive. */
@@ -34,7 +31,7 @@ final class ProbeRoutes implements RouteSet {
     }
 
     private Readiness readiness() {
-        Readiness local = Readiness.of(sources.clusters(), clock.wall());
+        Readiness local = Readiness.of(sources.clusters());
         FleetSources fleet = sources.fleet();
         return fleet == null ? local : local.inFleet(fleet.view().get());
     }

@@ -4,8 +4,6 @@ import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.MemberSnapshot;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +18,7 @@ import java.util.TreeMap;
  */
 record Readiness(List<String> missing, List<String> givenUp) {
 
-    /** How long a cluster may go without a single member before its discovery is given up. */
-    static final Duration DISCOVERY = Duration.ofSeconds(30);
-
-    static Readiness of(ClusterSnapshots snapshots, Instant now) {
+    static Readiness of(ClusterSnapshots snapshots) {
         List<String> missing = new ArrayList<>();
         List<String> givenUp = new ArrayList<>();
         if (!snapshots.declared()) {
@@ -31,8 +26,7 @@ record Readiness(List<String> missing, List<String> givenUp) {
         }
         for (ClusterSnapshot cluster : snapshots.all().values()) {
             if (cluster.members().isEmpty()) {
-                boolean late = cluster.declaredAt().plus(DISCOVERY).isBefore(now);
-                (late ? givenUp : missing).add(cluster.name() + ": no members discovered");
+                givenUp.add(cluster.name() + ": no members discovered");
             }
             for (MemberSnapshot member : cluster.members().values()) {
                 String name = cluster.name() + "/" + member.name();

@@ -49,7 +49,7 @@ public final class WebFace extends VerticleBase {
         this.settings = settings;
         this.sources = sources;
         this.clock = clock;
-        probes = new ProbeRoutes(sources, clock);
+        probes = new ProbeRoutes(sources);
         connections = new ConnectionLimit(settings.limits().connections(), this::isWebSocket);
         sockets = new OpenSockets(settings.limits().unsentBytes(), connections::closed);
     }

@@ -23,6 +23,7 @@ import io.quorumwatch.time.OnContext;
 import io.quorumwatch.web.FleetSources;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +98,14 @@ final class FleetAssembly {
         context = agentContext;
         SharedConfig shared = share(config);
         coordinator.resume(shared, restoredClusters());
+        Consumer<Buffer> rosters = message -> transport.publish("rosters", message);
+        transport.subscribe("rosters", (sender, message) -> discovery.receive(message));
+        // Each side of a new connection both offers and asks, because the other may not be listening yet.
+        transport.subscribe("rosters-wanted", (sender, empty) -> discovery.share(rosters));
+        transport.onMembership(agents -> {
+            discovery.share(rosters);
+            transport.publish("rosters-wanted", Buffer.buffer());
+        });
         return parts.startInOrder(List.of(coordinator, transport));
     }
 

@@ -32,6 +32,9 @@ public final class ClusterLedger {
     }
 
     public void hear(ClusterState state) {
+        if (!state.plan().members().equals(clusters.cluster(name).state().plan().members())) {
+            configure(state.plan());
+        }
         clusters.accept(state, start);
     }
 

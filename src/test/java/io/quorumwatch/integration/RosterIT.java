@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,25 @@ class RosterIT {
             }
             try (AgentProcess agent = run(keys)) {
                 awaitHealthy(agent, others);
+            }
+        }
+    }
+
+    @Test
+    void aRecordingFollowsDiscovery() throws IOException {
+        try (EtcdCluster etcd = EtcdCluster.start(3)) {
+            Path config = Files.writeString(
+                    directory.resolve("q.yaml"),
+                    "clusters: [{name: kv, profile: etcd, probe-every: 1s, members: ['"
+                            + etcd.member(0).metrics() + "'], discover: {member-list: {allow: [127.0.0.1]}}}]");
+            Path changes = directory.resolve("kv/members.jsonl");
+            try (ChildProcess recorder =
+                    AgentProcess.command(directory, List.of("record", "-c", config.toString(), "--to", "kv"))) {
+                Eventually.passes(
+                        "all members are recorded",
+                        Waiting.LIMIT,
+                        () -> assertThat(changes).content().contains("etcd-1", "etcd-2", "etcd-3"));
+                var unused = recorder.stop(Waiting.LIMIT);
             }
         }
     }

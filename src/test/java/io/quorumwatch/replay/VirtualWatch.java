@@ -83,7 +83,7 @@ class VirtualWatch {
                 config,
                 PROFILES.readerFor(config),
                 PROFILES.logReaderFor(config),
-                WatchPlan.of(config, profile.voters(), profile.thresholds()),
+                cluster -> WatchPlan.of(cluster, profile.voters(), profile.thresholds()),
                 filter);
     }
 

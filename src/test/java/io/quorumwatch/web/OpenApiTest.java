@@ -87,7 +87,7 @@ class OpenApiTest {
             WebFace.routes(
                             vertx,
                             new HealthRoutes(new HealthPages(sources.health(), vertx.getOrCreateContext())),
-                            new ProbeRoutes(sources, clock),
+                            new ProbeRoutes(sources),
                             new EventBridge(
                                     vertx, WebLimits.DEFAULT, new OpenSockets(1, connection -> {}), sources, clock),
                             sources,

@@ -24,20 +24,19 @@ class ReadinessTest {
 
     @Test
     void waitsForTheConfiguration() {
-        assertThat(Readiness.of(views, START).missing()).containsExactly("configuration: not loaded");
+        assertThat(Readiness.of(views).missing()).containsExactly("configuration: not loaded");
         views.show(new TreeMap<>());
-        assertThat(Readiness.of(views, START).ready()).isTrue();
+        assertThat(Readiness.of(views).ready()).isTrue();
     }
 
     @Test
     void waitsForTheFirstLookAtEveryMember() {
         ClusterLedger ledger = new ClusterLedger(PAIR, START);
         show(ledger, START);
-        assertThat(Readiness.of(views, START).missing())
-                .containsExactly("acme/a: not scraped yet", "acme/b: not scraped yet");
+        assertThat(Readiness.of(views).missing()).containsExactly("acme/a: not scraped yet", "acme/b: not scraped yet");
         ledger.hear(Reading.of("a").reading());
         show(ledger, START);
-        assertThat(Readiness.of(views, START).missing()).containsExactly("acme/b: not scraped yet");
+        assertThat(Readiness.of(views).missing()).containsExactly("acme/b: not scraped yet");
     }
 
     @Test
@@ -46,7 +45,7 @@ class ReadinessTest {
         ledger.hear(Reading.of("a").reading());
         ledger.hear(Reading.of("b").failed(ScrapeFailure.REFUSED));
         show(ledger, START);
-        Readiness readiness = Readiness.of(views, START);
+        Readiness readiness = Readiness.of(views);
         assertThat(readiness.ready()).isTrue();
         assertThat(readiness.givenUp()).containsExactly("acme/b: refused");
     }
@@ -61,16 +60,15 @@ class ReadinessTest {
                 "acme", List.of(Committee.member("a", "committee"), Committee.member("c", "committee"))));
         ledger.hear(Reading.of("a").failed(ScrapeFailure.TIMEOUT));
         show(ledger, START);
-        assertThat(Readiness.of(views, START)).isEqualTo(new Readiness(List.of(), List.of()));
+        assertThat(Readiness.of(views)).isEqualTo(new Readiness(List.of(), List.of()));
     }
 
     @Test
-    void givesUpADiscoveryThatFindsNobody() {
+    void anEmptyDiscoveryResultDoesNotDelayReadiness() {
         show(new ClusterLedger(Committee.named("acme", List.of()), START), START);
-        assertThat(Readiness.of(views, START.plusSeconds(30)).missing()).containsExactly("acme: no members discovered");
-        Readiness late = Readiness.of(views, START.plusSeconds(31));
-        assertThat(late.ready()).isTrue();
-        assertThat(late.givenUp()).containsExactly("acme: no members discovered");
+        Readiness readiness = Readiness.of(views);
+        assertThat(readiness.ready()).isTrue();
+        assertThat(readiness.givenUp()).containsExactly("acme: no members discovered");
     }
 
     private void show(ClusterLedger ledger, Instant now) {

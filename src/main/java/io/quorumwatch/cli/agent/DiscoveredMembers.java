@@ -2,15 +2,13 @@ package io.quorumwatch.cli.agent;
 
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.source.discovery.DiscoveryFailure;
-import io.quorumwatch.source.discovery.DiscoveryListener;
 import io.quorumwatch.source.discovery.DiscoveryProblem;
 import io.quorumwatch.source.discovery.DiscoverySettings;
 import io.quorumwatch.source.discovery.MemberDiscovery;
-import io.quorumwatch.source.discovery.MemberTerms;
 import io.quorumwatch.time.AgentClock;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
@@ -43,32 +41,20 @@ public final class DiscoveredMembers {
         void discovered(String watched, int members, List<String> problems);
     }
 
-    /** Somebody who only asks once hears of no change. */
-    private static final class NoChanges implements DiscoveryListener {
-
-        @Override
-        public void found(AgentConfig configured, AgentConfig found) {}
-
-        @Override
-        public void noted(int standing, Map<DiscoveryFailure, Long> counted) {}
-    }
-
     /** The configuration with all members that are there at present. */
     public AgentConfig of(AgentConfig config, Told told) {
         if (config.clusters().stream().allMatch(cluster -> cluster.discover() == null)) {
             return config;
         }
-        MemberDiscovery discovery = new MemberDiscovery(this::terms, new NoChanges(), DiscoverySettings.usual(), clock);
-        AgentConfig found = AgentRun.await(
-                vertx.deployVerticle(discovery).compose(id -> discovery.watch(config)),
-                SLACK,
-                failure -> CommandFailure.failed("member discovery failed: " + failure));
-        Map<String, List<DiscoveryProblem>> problems = AgentRun.await(
-                discovery.problems(), SLACK, failure -> CommandFailure.failed("member discovery failed: " + failure));
-        Void ended = AgentRun.await(
-                vertx.undeploy(discovery.deploymentID()),
-                SLACK,
-                failure -> CommandFailure.failed("member discovery failed to stop: " + failure));
+        MemberDiscovery discovery = new MemberDiscovery(
+                cluster -> MemberLists.terms(profiles, cluster),
+                (configured, changed) -> {},
+                DiscoverySettings.usual(),
+                clock,
+                null);
+        AgentConfig found = await(vertx.deployVerticle(discovery).compose(id -> discovery.watch(config)));
+        Map<String, List<DiscoveryProblem>> problems = await(discovery.problems());
+        Void ended = await(vertx.undeploy(discovery.deploymentID()));
         found.clusters().forEach(cluster -> {
             if (cluster.discover() != null) {
                 List<String> complaints = problems.getOrDefault(cluster.name(), List.of()).stream()
@@ -81,8 +67,8 @@ public final class DiscoveredMembers {
         return found;
     }
 
-    private MemberTerms terms(ClusterConfig cluster) {
-        return MemberTerms.of(profiles.profile(cluster).terms());
+    private static <T> T await(Future<T> step) {
+        return AgentRun.await(step, SLACK, failure -> CommandFailure.failed("member discovery failed: " + failure));
     }
 
     private static int configured(AgentConfig config, String cluster) {

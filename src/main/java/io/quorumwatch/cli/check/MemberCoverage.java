@@ -6,8 +6,10 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.cli.console.Counted;
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.profile.definition.Profile;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares the configured members of a cluster with those that the cluster itself reports. */
 final class MemberCoverage {
@@ -28,7 +31,11 @@ final class MemberCoverage {
     /** Also reports a cluster that should have a leader and shows none, unless the leader may be a member that was not read. */
     static List<ConfigWarning> warnings(
             ClusterConfig cluster, Profile profile, List<Observation> observed, List<MemberConfig> failed) {
-        List<ConfigWarning> coverage = warnings(cluster.name(), observed, failed);
+        List<ConfigWarning> coverage = warnings(
+                cluster.name(),
+                observed,
+                failed,
+                cluster.discover() == null ? null : cluster.discover().memberList());
         List<MemberReading> voters = observed.stream()
                 .filter(each -> profile.voters().contains(each.member().role()))
                 .map(Observation::reading)
@@ -69,7 +76,8 @@ final class MemberCoverage {
      *
      * @param failed the configured members that did not respond, whose ids are therefore unknown
      */
-    static List<ConfigWarning> warnings(String cluster, List<Observation> observed, List<MemberConfig> failed) {
+    static List<ConfigWarning> warnings(
+            String cluster, List<Observation> observed, List<MemberConfig> failed, @Nullable AllowedHosts followed) {
         List<ListedMember> list = ListedMember.of(observed);
         String key = cluster + ".members";
         if (list.isEmpty()) {
@@ -79,6 +87,8 @@ final class MemberCoverage {
                 failed.stream().anyMatch(member -> list.stream().noneMatch(entry -> mayBe(entry, member)));
         return list.stream()
                 .filter(entry -> !entry.peer().learner())
+                .filter(entry -> followed == null
+                        || entry.urls().stream().noneMatch(url -> followed.covers(String.valueOf(UrlHost.host(url)))))
                 .filter(entry -> observed.stream().noneMatch(entry::is))
                 .filter(entry -> failed.stream().noneMatch(member -> mayBe(entry, member)))
                 .map(entry -> new ConfigWarning(

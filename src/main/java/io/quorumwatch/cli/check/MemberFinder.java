@@ -72,7 +72,7 @@ final class MemberFinder {
         List<ListedMember> list = ListedMember.of(observed);
         listed.addAll(list);
         if (list.isEmpty()) {
-            MemberCoverage.warnings(profile, observed, failed).forEach(warning -> warnings.add(warning.text()));
+            MemberCoverage.warnings(profile, observed, failed, null).forEach(warning -> warnings.add(warning.text()));
             if (!warnings.isEmpty()
                     && !hasCredentials
                     && json.plan().requests().stream().anyMatch(JsonRequest::needsCredentials)) {

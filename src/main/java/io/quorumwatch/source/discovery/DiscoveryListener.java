@@ -20,5 +20,5 @@ public interface DiscoveryListener {
      * @param standing problems that stand now
      * @param counted how often each kind of problem has come up since the start
      */
-    void noted(int standing, Map<DiscoveryFailure, Long> counted);
+    default void noted(int standing, Map<DiscoveryFailure, Long> counted) {}
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.discovery;
 
+import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
@@ -14,16 +15,20 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
+import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,6 +65,7 @@ public final class MemberDiscovery extends VerticleBase {
     private @Nullable Promise<AgentConfig> first;
     private @Nullable AgentConfig configured;
     private @Nullable Alarm batch;
+    private volatile Consumer<Buffer> peers = message -> {};
     private final DirectoryListings listings;
 
     /** The configured clusters with their discovered members, in the configured order. */
@@ -69,20 +75,12 @@ public final class MemberDiscovery extends VerticleBase {
     private final Set<String> unanswered = new HashSet<>();
 
     /** Sources outlive a reload that leaves what they depend on as it was, and so does what they have found. */
-    private record Watched(ClusterConfig cluster, MemberTerms terms, ClusterSources sources) {}
+    private record Watched(ClusterConfig cluster, MemberTerms terms, ClusterSources sources, String key) {}
 
     /**
      * @param terms what the profile of a cluster says about its members
+     * @param journal the directory that keeps rosters across restarts; null for none
      */
-    public MemberDiscovery(
-            Function<ClusterConfig, MemberTerms> terms,
-            DiscoveryListener listener,
-            DiscoverySettings settings,
-            AgentClock clock) {
-        this(terms, listener, settings, clock, null);
-    }
-
-    /** @param journal the directory that keeps rosters across restarts; null for none */
     public MemberDiscovery(
             Function<ClusterConfig, MemberTerms> terms,
             DiscoveryListener listener,
@@ -173,16 +171,45 @@ public final class MemberDiscovery extends VerticleBase {
             public void read(Look scrape, MemberReading reading) {
                 String name = scrape.watched();
                 Watched watched = clusters.get(name);
-                if (watched != null
-                        && watched.sources()
-                                .roster()
-                                .accept(
-                                        scrape.member(),
-                                        watched.terms().reports().apply(scrape, reading))) {
-                    context.runOnContext(unused -> sourcesChanged(name));
+                if (watched == null) {
+                    return;
+                }
+                Roster roster = watched.sources().roster();
+                if (roster.accept(scrape.member(), watched.terms().reports().apply(scrape, reading))) {
+                    context.runOnContext(unused -> {
+                        sourcesChanged(name);
+                        if (!reading.seen() && roster.isListed(scrape.member())) {
+                            // A removed member exits, and the next probe would be too late to prevent an alert.
+                            vertx.eventBus().send(Addresses.refresh(name), null);
+                        }
+                    });
                 }
             }
         };
+    }
+
+    /** Sends the rosters to the fleet, now and after every change, so that any agent can take a cluster over. */
+    public void share(Consumer<Buffer> fleet) {
+        peers = fleet;
+        context.runOnContext(unused -> send(clusters.values()));
+    }
+
+    private void send(Collection<Watched> sent) {
+        Map<String, Roster.State> states = new HashMap<>();
+        sent.stream()
+                .filter(each -> each.sources().roster().isCurrent())
+                .forEach(each -> states.put(each.key(), each.sources().roster().state()));
+        if (!states.isEmpty()) {
+            peers.accept(RosterStore.encode(states));
+        }
+    }
+
+    /** Takes in what another agent has {@linkplain #share shared}. */
+    public void receive(Buffer message) {
+        context.executeBlocking(() -> rosters.receive(message))
+                .onSuccess(states -> clusters.values()
+                        .forEach(each ->
+                                Optional.ofNullable(states.get(each.key())).ifPresent(each.sources()::restore)));
     }
 
     /** What stands in the way at present, by cluster. */
@@ -194,12 +221,13 @@ public final class MemberDiscovery extends VerticleBase {
     private boolean watch(ClusterConfig cluster, DiscoverConfig config) {
         String name = cluster.name();
         MemberTerms memberTerms = terms.apply(cluster);
+        String key = RosterStore.key(cluster);
         Watched before = clusters.get(name);
         if (before != null
                 && config.equals(before.cluster().discover())
                 && before.terms().readsTargetsAs(memberTerms)
-                && RosterStore.key(cluster).equals(RosterStore.key(before.cluster()))) {
-            clusters.put(name, new Watched(cluster, memberTerms, before.sources()));
+                && key.equals(before.key())) {
+            clusters.put(name, new Watched(cluster, memberTerms, before.sources(), key));
             return !cluster.equals(before.cluster());
         }
         forget(name);
@@ -212,10 +240,10 @@ public final class MemberDiscovery extends VerticleBase {
                 listings,
                 clock,
                 () -> sourcesChanged(name));
-        clusters.put(name, new Watched(cluster, memberTerms, sources));
+        clusters.put(name, new Watched(cluster, memberTerms, sources, key));
         sources.start();
         unanswered.add(name);
-        context.executeBlocking(() -> rosters.load(RosterStore.key(cluster))).onSuccess(sources::restore);
+        context.executeBlocking(() -> rosters.load(key)).onSuccess(sources::restore);
         return true;
     }
 
@@ -275,7 +303,8 @@ public final class MemberDiscovery extends VerticleBase {
             Found all = roster.resolve(
                     watched.cluster(), watched.terms(), watched.sources().found());
             Roster.State state = roster.state();
-            var unused = context.executeBlocking(() -> rosters.save(RosterStore.key(watched.cluster()), state));
+            context.executeBlocking(() -> rosters.save(watched.key(), state))
+                    .onSuccess(saved -> send(saved ? List.of(watched) : List.of()));
             tell(name, problems.now(name, all.problems()));
             ClusterConfig next = watched.cluster().withMembers(all.members());
             differs |= !next.equals(merged.put(name, next));

@@ -66,6 +66,15 @@ final class Roster {
         return !report.equals(reports.put(key(member), report));
     }
 
+    /** Whether other agents can rely on {@link #state}: a list that was only restored may be out of date. */
+    boolean isCurrent() {
+        return listConfirmed || (list.isEmpty() && !discovered.isEmpty());
+    }
+
+    boolean isListed(MemberConfig member) {
+        return lists(list, id(member));
+    }
+
     /** Whether a member is down or missing, so that the sources should be polled more often. */
     boolean isIncomplete() {
         return incomplete;

@@ -13,6 +13,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.disk.DurableFiles;
 import io.quorumwatch.disk.FormatVersion;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ final class RosterStore {
     private static void write(Path file, Roster.State state) {
         try {
             try {
-                Roster.State unused = read(file);
+                var unused = read(file);
             } catch (JacksonException damaged) {
                 // A damaged file is replaced, but one of a newer release is not.
             }
@@ -95,6 +96,21 @@ final class RosterStore {
         var unused = JSON.readerForUpdating(json).readValue(file.toFile());
         FormatVersion.require(json, VERSION, file);
         return JSON.treeToValue(json, Roster.State.class);
+    }
+
+    static Buffer encode(Map<String, Roster.State> rosters) {
+        return Buffer.buffer(JSON.valueToTree(rosters).toString());
+    }
+
+    /** Stores the rosters that another agent has sent, and returns them. */
+    Map<String, Roster.State> receive(Buffer message) throws IOException {
+        Map<String, Roster.State> rosters =
+                JSON.readerForMapOf(Roster.State.class).readValue(message.getBytes());
+        rosters.keySet().removeIf(key -> !key.matches("[0-9a-f-]{36}"));
+        rosters.forEach((key, state) -> {
+            var unused = save(key, state);
+        });
+        return rosters;
     }
 
     private static void warn(IOException failure) {

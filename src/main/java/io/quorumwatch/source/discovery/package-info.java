@@ -6,9 +6,7 @@
  *
  * <p>Both sources are somebody else's and may break. A file that is broken, half-written or unreadable, and a name server that
  * does not answer, knows nothing or tells a part only, leave what was found last as it is: a source that fails is no proof that
- * members are gone. Only a source that can be read and no longer names a member takes it away, and then its series and verdicts
- * go with it. Where DNS forgets the dead (a headless service without {@code publishNotReadyAddresses}), {@code committee-size}
- * must be configured, else the committee shrinks with each member that dies and its majority with it.
+ * members are gone. {@link Roster} decides when a member that a source no longer names is dropped.
  *
  * <p>Everything is bounded: the files of a pattern, the bytes of a file, its targets, the members of a cluster.
  */

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Connects to a host by whichever of its addresses leads there, as browsers do: a client of Vert.x tries the first one alone. Of a host
@@ -30,6 +31,9 @@ final class MemberAddresses {
     private final Vertx vertx;
     private final HttpClientAgent client;
 
+    /** The names whose cached addresses may be out of date: from a failed connection until the cache has a working answer. */
+    private final Set<String> suspect = ConcurrentHashMap.newKeySet();
+
     MemberAddresses(Vertx vertx, HttpClientAgent client) {
         this.vertx = vertx;
         this.client = client;
@@ -37,18 +41,34 @@ final class MemberAddresses {
 
     /** Connects to the server of these options. */
     Future<HttpClientConnection> connect(HttpConnectOptions options, String host, int port) {
-        return client.connect(options)
-                .recover(first -> others(host, first)
-                        .compose(addresses -> tryAll(options, port, addresses, first))
-                        .recover(last -> Future.failedFuture(first)));
+        if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
+            return client.connect(options);
+        }
+        if (!suspect.contains(host)) {
+            return client.connect(options).recover(first -> others(options, host, port, first));
+        }
+        return VertxInternals.resolveUncached(vertx, host)
+                .compose(fresh -> connect(options, port, fresh.get(0))
+                        .onSuccess(connected -> VertxInternals.resolveAll(vertx, host)
+                                .onSuccess(cached ->
+                                        suspect.removeIf(name -> name.equals(host) && fresh.containsAll(cached))))
+                        .recover(first -> others(options, host, port, first)));
     }
 
-    private Future<List<InetSocketAddress>> others(String host, Throwable first) {
-        boolean isOne = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
-        if (isOne || !NO_WAY.contains(LookError.whileConnecting(first, false).reason())) {
+    private Future<HttpClientConnection> others(HttpConnectOptions options, String host, int port, Throwable first) {
+        suspect.add(host);
+        if (!NO_WAY.contains(LookError.whileConnecting(first, false).reason())) {
             return Future.failedFuture(first);
         }
-        return VertxInternals.resolveAll(vertx, host);
+        return VertxInternals.resolveUncached(vertx, host)
+                .compose(addresses -> tryAll(options, port, addresses, first))
+                .recover(last -> Future.failedFuture(first));
+    }
+
+    private Future<HttpClientConnection> connect(HttpConnectOptions options, int port, InetSocketAddress address) {
+        SocketAddress server =
+                SocketAddress.inetSocketAddress(port, address.getAddress().getHostAddress());
+        return client.connect(new HttpConnectOptions(options).setServer(server));
     }
 
     private Future<HttpClientConnection> tryAll(
@@ -56,10 +76,7 @@ final class MemberAddresses {
         Future<HttpClientConnection> connected = Future.failedFuture(first);
         if (addresses.size() > 1) {
             for (InetSocketAddress each : addresses.subList(0, Math.min(MOST, addresses.size()))) {
-                SocketAddress server =
-                        SocketAddress.inetSocketAddress(port, each.getAddress().getHostAddress());
-                connected =
-                        connected.recover(failed -> client.connect(new HttpConnectOptions(options).setServer(server)));
+                connected = connected.recover(failed -> connect(options, port, each));
             }
         }
         return connected;

@@ -65,7 +65,8 @@ class MemberDiscoveryVertxTest implements DiscoveryListener {
                 cluster -> new MemberTerms(Set.of("voter"), "voter", "/metrics"),
                 this,
                 new DiscoverySettings(OFTEN, OFTEN, Duration.ofSeconds(2), dns),
-                new SystemClock());
+                new SystemClock(),
+                null);
         assertThat(vertx.deployVerticle(discovery).await(Waiting.SECONDS, TimeUnit.SECONDS))
                 .isNotNull();
     }
@@ -118,6 +119,24 @@ class MemberDiscoveryVertxTest implements DiscoveryListener {
 
     private AgentConfig watch(AgentConfig config) throws TimeoutException {
         return discovery.watch(config).await(Waiting.SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void repeatsALookupQuicklyWhileAMemberIsMissing(Vertx vertx) throws Exception {
+        DnsClientOptions dns = new DnsClientOptions().setHost("127.0.0.1").setPort(names.port());
+        discovery = new MemberDiscovery(
+                cluster -> new MemberTerms(Set.of("voter"), "voter", "/metrics"),
+                this,
+                new DiscoverySettings(OFTEN, Duration.ofHours(1), Duration.ofSeconds(Waiting.SECONDS), dns),
+                new SystemClock(),
+                null);
+        assertThat(vertx.deployVerticle(discovery).await(Waiting.SECONDS, TimeUnit.SECONDS))
+                .isNotNull();
+        assertThat(names(watch(config(cluster("kv", List.of(), NAME))))).isEmpty();
+
+        names.knows(NAME, FakeNameServer.SRV, FakeNameServer.srv(0, 2379, "a.kv.internal"));
+
+        assertThat(nextNames()).containsExactly("a.kv.internal:2379");
     }
 
     /** The agent's start waits for it, and its stop for that start. */

@@ -7,6 +7,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.MemberReport.Listed;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -268,6 +270,14 @@ class RosterTest {
         discoverByDns("");
         dieAndLeaveDns(3);
         assertThat(scrape()).containsExactly("m1", "m2");
+    }
+
+    @Test
+    void clustersThatOnlyFollowTheirListsAreToldApart() {
+        assertThat(List.of(cluster, cluster(FOLLOWING.replace("10.0.0.1:", "10.0.0.9:"))))
+                .map(each -> ClusterMemory.of(Profiles.load().profile(each).plan(each), Instant.MIN, null, List.of())
+                        .addresses())
+                .doesNotHaveDuplicates();
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,37 @@ class MemberScraperVertxTest {
                             TIMEOUT,
                             new MemberConfig("m", member.role(), there, member.access(), member.logs())));
             assertThat(scrape.nextLook("m").failure()).isNull();
+        } finally {
+            vertx.close().await(20, TimeUnit.SECONDS);
+        }
+    }
+
+    /** The old address stays in the resolver's cache for longer than the test waits. */
+    @Test
+    void aNameIsResolvedAgainAfterAFailedConnection(Vertx names) throws Exception {
+        FakeNameServer server = FakeNameServer.start(names);
+        server.knows("moved.test", FakeNameServer.A, FakeNameServer.address("127.0.0.9"));
+        Vertx vertx = Vertx.vertx(new VertxOptions()
+                .setAddressResolverOptions(new AddressResolverOptions()
+                        .addServer("127.0.0.1:" + server.port())
+                        .setCacheMinTimeToLive(3600)));
+        try {
+            URI url = URI.create("http://moved.test:"
+                    + FakeMember.start(vertx, FakeAnswer.page(PAGE)).port() + "/metrics");
+            ScrapeFixture scrape = scraping(
+                    vertx,
+                    cluster(
+                            "acme",
+                            Duration.ofMillis(100),
+                            TIMEOUT,
+                            new MemberConfig("m", "member", url, MemberConfig.Access.PLAIN, null)));
+            assertThat(scrape.nextLook("m").failure()).isNotNull();
+            assertThat(scrape.nextLook("m").failure()).isNotNull();
+
+            server.knows("moved.test", FakeNameServer.A, FakeNameServer.address("127.0.0.1"));
+
+            assertThat(scrape.nextLook(look -> look.failure() == null).member().name())
+                    .isEqualTo("m");
         } finally {
             vertx.close().await(20, TimeUnit.SECONDS);
         }

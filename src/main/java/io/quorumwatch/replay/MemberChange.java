@@ -1,0 +1,56 @@
+package io.quorumwatch.replay;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.disk.FormatVersion;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The members that a recorded cluster has from this time on. Each is one line of {@value #FILE}. */
+record MemberChange(Instant at, List<MemberConfig> members) {
+
+    static final String FILE = "members.jsonl";
+    private static final int VERSION = 1;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    String line() throws IOException {
+        var entries = members.stream().map(RecordedConfig::member).toList();
+        return JSON.writeValueAsString(
+                        Map.of(FormatVersion.FIELD, VERSION, "at", at.toEpochMilli(), "members", entries))
+                + "\n";
+    }
+
+    static List<MemberChange> read(Path recording) throws IOException {
+        Path file = recording.resolve(FILE);
+        List<MemberChange> changes = new ArrayList<>();
+        // The last line of a recording that was killed may be incomplete.
+        String text = Files.exists(file) ? Files.readString(file) : "";
+        try {
+            for (String line :
+                    text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
+                JsonNode json = JSON.readTree(line);
+                FormatVersion.require(json, VERSION, file);
+                var members = json.required("members").valueStream().map(MemberChange::member);
+                changes.add(new MemberChange(
+                        Instant.ofEpochMilli(json.required("at").asLong()), members.toList()));
+            }
+        } catch (JacksonException | IllegalArgumentException invalid) {
+            throw new BadRecordingException(file + ": line " + (changes.size() + 1) + " is invalid");
+        }
+        return changes;
+    }
+
+    private static MemberConfig member(JsonNode json) {
+        URI url = json.has("metrics") ? URI.create(json.path("metrics").asText()) : null;
+        return new MemberConfig(
+                json.required("name").asText(), json.required("role").asText(), url, MemberConfig.Access.PLAIN, null);
+    }
+}
