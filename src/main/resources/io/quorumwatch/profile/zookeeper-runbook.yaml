@@ -21,7 +21,10 @@ remedies:
         - &majority Do not restart servers on the majority side.
     - if: [detail.majority=true]
       step: [*sides, *majority]
-    - step: [*sides, "Do not restart any server, because that does not reconnect them."]
+    - step:
+        - *sides
+        - If they are connected, check every transaction log disk with `df`, because a leader that cannot write steps down.
+        - Do not restart any server, because that does not reconnect them.
   member-stopped:
     - if: [detail.voter=false]
       step: >-

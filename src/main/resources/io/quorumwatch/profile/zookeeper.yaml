@@ -24,6 +24,22 @@ parameters:
   election-timeout: {type: duration, default: 10s}
   # The number of voters, until a server has listed them.
   committee-size: {type: number}
+  # Where the agent reaches the client port, if not at the number that the server reports.
+  client-port: {type: number}
+  # Setting it makes the checks use TLS.
+  secure-client-port: {type: number}
+
+checks:
+  read:
+    protocol: zookeeper
+    port: [secure-client-port, client-port]
+    when: hears-leader
+    hint: open the client port to the agent, or set the parameter client-port or secure-client-port
+  write:
+    protocol: zookeeper
+    port: [secure-client-port, client-port]
+    when: hears-leader
+    hint: create the znode /quorumwatch with write permission for the digest user in the basic-auth of write-check
 
 # The fields zabstate, is_leader, zab_counter, zab_epoch and myid are those of /commands/zabstate, which earlier releases recorded.
 signals:
@@ -43,6 +59,7 @@ signals:
     - {request: state, field: /zab_epoch, only-when-leading: true, by-one-member: true}
     - {metrics: [last_processed_zxid], how: derived, only-when-leading: true, by-one-member: true}
   followers: [{request: monitor, field: /synced_followers, only-when-leading: true, by-one-member: true}]
+  client-port: [{request: configuration, field: /client_port}]
   rejected-connections: [{request: monitor, field: /connection_rejected}]
   fsyncs: [{request: monitor, field: /cnt_fsynctime}]
   fsync-milliseconds: [{request: monitor, field: /sum_fsynctime}]

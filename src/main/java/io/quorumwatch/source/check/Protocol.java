@@ -7,6 +7,7 @@ import java.util.function.Function;
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Protocol implements Word {
     HTTP(spec -> spec.http().login().isEmpty() ? new HttpCheck(spec) : new LoginCheck(spec)),
+    ZOOKEEPER(spec -> new ZooKeeperCheck()),
     POSTGRES(spec -> new PostgresCheck());
 
     final Function<CheckSpec, Check> factory;

@@ -1,8 +1,10 @@
 package io.quorumwatch.lab.zookeeper;
 
 import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.PeerCertificates;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javax.net.SocketFactory;
 
 /** A ZooKeeper ensemble as a default installation runs it: with the AdminServer, and without a metrics provider. */
 final class Ensemble implements Cluster {
@@ -44,15 +47,18 @@ final class Ensemble implements Cluster {
                 .map(host -> "server.%d=%s:%d:%d\n".formatted(id(host), host.address(), QUORUM_PORT, ELECTION_PORT))
                 .collect(Collectors.joining());
         Path dataDirectory = member.write("myid", id(member) + "\n").getParent();
-        Path configuration =
-                member.write("zoo.cfg", """
+        Path configuration = member.write("zoo.cfg", """
                 tickTime=2000
                 initLimit=10
                 syncLimit=5
                 dataDir=%s
-                clientPort=%d
+                %s
                 reconfigEnabled=%b
-                %s""".formatted(dataDirectory, CLIENT_PORT, reconfigurable, servers));
+                %s""".formatted(
+                        dataDirectory,
+                        testbed.isSecure() ? secure(member) : "clientPort=" + CLIENT_PORT,
+                        reconfigurable,
+                        servers));
         member.start(List.of(
                 JAVA.toString(),
                 "-Xmx128m",
@@ -66,6 +72,45 @@ final class Ensemble implements Cluster {
                 jars + "/*",
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 configuration.toString()));
+    }
+
+    /** Turns on mutual TLS on every port. The server reads its key store only when it starts. */
+    private String secure(Host member) {
+        PeerCertificates certificates = testbed.certificates();
+        member.useTls(ADMIN_PORT, certificates);
+        Path keyStore = testbed.files().resolve(member.name() + ".p12");
+        Commands.run(
+                "openssl pkcs12 -export -in %s -inkey %s -passout pass:laboratory -out %s",
+                certificates.certificate(member), certificates.key(member), keyStore);
+        String stores = """
+                ssl.keyStore.location=%s
+                ssl.keyStore.password=laboratory
+                ssl.trustStore.location=%s
+                ssl.trustStore.type=PEM
+                ssl.hostnameVerification=false
+                """.formatted(keyStore, certificates.authority());
+        return stores + stores.replaceAll("(?m)^ssl", "ssl.quorum") + """
+                secureClientPort=%d
+                serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
+                sslQuorum=true
+                admin.forceHttps=true
+                admin.needClientAuth=true""".formatted(CLIENT_PORT);
+    }
+
+    @Override
+    public List<String> settings() {
+        return testbed.isSecure()
+                ? List.of(
+                        testbed.certificates().agentSetting(), "parameters: {secure-client-port: " + CLIENT_PORT + "}")
+                : List.of();
+    }
+
+    /** The check creates its znode with an ACL for this user alone. */
+    @Override
+    public String writeCheck() {
+        Path password = testbed.files().resolve("digest-password");
+        Commands.run("printf laboratory >%s", password);
+        return "{basic-auth: {username: quorumwatch, password-file: %s}}".formatted(password);
     }
 
     /** ZooKeeper has no command that transfers leadership, but a leader hands over when a reconfiguration changes its quorum port. */
@@ -87,7 +132,10 @@ final class Ensemble implements Cluster {
 
     @Override
     public boolean write(Host member, int bytes) {
-        return ZooKeeperClient.setRoot(new InetSocketAddress(member.address(), CLIENT_PORT), new byte[bytes]);
+        SocketFactory sockets = testbed.isSecure()
+                ? testbed.certificates().clientContext().getSocketFactory()
+                : SocketFactory.getDefault();
+        return ZooKeeperClient.setRoot(sockets, new InetSocketAddress(member.address(), CLIENT_PORT), new byte[bytes]);
     }
 
     @Override
@@ -107,6 +155,7 @@ final class Ensemble implements Cluster {
 
     @Override
     public String configuration(Host member) {
-        return "{name: %s, metrics: 'http://%s:%d'}".formatted(member.name(), member.address(), ADMIN_PORT);
+        return "{name: %s, metrics: '%s://%s:%d'}"
+                .formatted(member.name(), testbed.isSecure() ? "https" : "http", member.address(), ADMIN_PORT);
     }
 }

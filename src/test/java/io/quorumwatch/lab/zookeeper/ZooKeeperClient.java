@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import javax.net.SocketFactory;
 
 /** Enough of ZooKeeper's client protocol for one write. The official client would retry, and so hide failures. */
 final class ZooKeeperClient {
@@ -26,14 +27,15 @@ final class ZooKeeperClient {
     private ZooKeeperClient() {}
 
     /** Sets the data of the root znode in a new session, and returns whether the server confirmed it in time. */
-    static boolean setRoot(InetSocketAddress server, byte[] data) {
-        return execute(server, setDataRequest(data));
+    static boolean setRoot(SocketFactory sockets, InetSocketAddress server, byte[] data) {
+        return execute(sockets, server, setDataRequest(data));
     }
 
     /** Adds or changes a server, given as its line in the configuration. */
     static boolean reconfigure(InetSocketAddress server, String line) {
         byte[] joining = line.getBytes(StandardCharsets.UTF_8);
         return execute(
+                SocketFactory.getDefault(),
                 server,
                 ByteBuffer.allocate(32 + joining.length)
                         .putInt(1)
@@ -45,10 +47,12 @@ final class ZooKeeperClient {
                         .putLong(ANY_VERSION));
     }
 
-    private static boolean execute(InetSocketAddress server, ByteBuffer request) {
+    private static boolean execute(SocketFactory sockets, InetSocketAddress server, ByteBuffer request) {
         long deadline = Time.now() + Http.TIMEOUT.toMillis();
-        try (Socket socket = new Socket()) {
+        try (Socket socket = sockets.createSocket()) {
             socket.connect(server, (int) Http.TIMEOUT.toMillis());
+            // The TLS handshake reads before the first reply is awaited.
+            socket.setSoTimeout((int) Http.TIMEOUT.toMillis());
             send(socket, connectRequest());
             ByteBuffer unused = receive(socket, deadline);
             send(socket, request);

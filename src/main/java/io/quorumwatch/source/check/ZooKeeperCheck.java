@@ -1,0 +1,160 @@
+package io.quorumwatch.source.check;
+
+import io.quorumwatch.bus.ClientCheck.Kind;
+import io.quorumwatch.bus.ClientCheck.Outcome;
+import io.quorumwatch.client.Endpoint;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.ConnectOptions;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/**
+ * Opens a ZooKeeper session, sends a sync through the leader or sets one znode, and closes the session. The official client is not used
+ * because it starts two threads per session and reconnects by itself, which hides the failures that a check must report.
+ */
+final class ZooKeeperCheck implements Check {
+
+    private static final String ZNODE = "/quorumwatch";
+    private static final int CREATE = 1;
+    private static final int SET_DATA = 5;
+    private static final int SYNC = 9;
+    private static final int AUTH = 100;
+    private static final int CLOSE = -11;
+    private static final int ALL_PERMISSIONS = 31;
+    private static final int SESSION_MILLIS = 10_000;
+    private static final int MAX_REPLY_BYTES = 1024;
+    private static final int NO_NODE = -101;
+    private static final int NODE_EXISTS = -110;
+    private static final Map<Integer, String> DENIALS =
+            Map.of(-102, "NoAuth", -114, "InvalidACL", -115, "AuthFailed", -124, "AuthRequired", -125, "QuotaExceeded");
+
+    /** Until the port has given a session, it may be the wrong one, or be closed to the agent alone. */
+    private boolean portConfirmed;
+
+    @Override
+    public Future<CheckResult> run(CheckRun run) {
+        Endpoint to = run.endpoint();
+        if (to.access().client().proxy() != null) {
+            return Future.succeededFuture(CheckResult.denied("a session cannot use the member's proxy"));
+        }
+        ConnectOptions options = new ConnectOptions()
+                .setRemoteAddress(SocketAddress.inetSocketAddress(to.port(), to.host()))
+                .setHost(to.verifiedName())
+                .setPort(to.port())
+                // A filtered port must fail before the deadline, to be recognized as unconfirmed.
+                .setTimeout((int) run.timeout().toMillis() - 500);
+        NetClient client = run.vertx().createNetClient();
+        run.onEnd(client::close);
+        return (run.parameters().number("secure-client-port", 0) > 0
+                        ? run.tls().map(tls -> options.setSsl(true).setSslOptions(tls))
+                        : Future.succeededFuture(options))
+                .compose(client::connect)
+                .compose(socket -> converse(run, new Connection(socket)))
+                .otherwise(thrown -> {
+                    CheckResult result = CheckResult.of(thrown);
+                    return portConfirmed || result.outcome() == Outcome.DENIED
+                            ? result
+                            : CheckResult.denied("port " + to.port() + " has given no session yet: " + result.error());
+                });
+    }
+
+    private Future<CheckResult> converse(CheckRun run, Connection connection) {
+        // The protocol version, last zxid, timeout, session id, password and read-only flag.
+        return connection
+                .exchange(encode(0, 0L, SESSION_MILLIS, 0L, "\0".repeat(16)).appendByte((byte) 0))
+                .compose(session -> {
+                    portConfirmed = true;
+                    return run.kind() == Kind.WRITE ? write(run, connection) : connection.call(1, SYNC, "/");
+                })
+                .compose(code -> connection.call(2, CLOSE).transform(closed -> Future.succeededFuture(result(code))));
+    }
+
+    /** Creates the znode if it is missing: for the digest user alone, if there is one. */
+    private static Future<Integer> write(CheckRun run, Connection connection) {
+        String user = run.hasOwnCredentials() ? run.endpoint().access().basicUser() : null;
+        Future<Integer> login = user == null
+                ? Future.succeededFuture(0)
+                : run.password().compose(password -> connection.call(-4, AUTH, 0, "digest", user + ":" + password));
+        return login.compose(
+                        code -> code != 0 ? Future.succeededFuture(code) : connection.call(1, SET_DATA, ZNODE, "", -1))
+                .compose(code -> code != NO_NODE
+                        ? Future.succeededFuture(code)
+                        : connection.call(
+                                1,
+                                CREATE,
+                                ZNODE,
+                                "",
+                                1,
+                                ALL_PERMISSIONS,
+                                user == null ? "world" : "auth",
+                                "anyone",
+                                0));
+    }
+
+    private static CheckResult result(int code) {
+        if (code == 0 || code == NODE_EXISTS) {
+            return CheckResult.PASSED;
+        }
+        String denial = DENIALS.get(code);
+        return denial != null ? CheckResult.denied(denial) : CheckResult.failed("ZooKeeper error " + code);
+    }
+
+    private static Buffer encode(Object... fields) {
+        Buffer buffer = Buffer.buffer();
+        for (Object field : fields) {
+            if (field instanceof String text) {
+                byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+                buffer.appendInt(bytes.length).appendBytes(bytes);
+            } else if (field instanceof Long number) {
+                buffer.appendLong(number);
+            } else {
+                buffer.appendInt((Integer) field);
+            }
+        }
+        return buffer;
+    }
+
+    /** Exchanges length-prefixed messages, one at a time. */
+    private static final class Connection {
+
+        private final NetSocket socket;
+        private Buffer received = Buffer.buffer();
+        private Promise<Buffer> reply = Promise.promise();
+
+        Connection(NetSocket socket) {
+            this.socket = socket;
+            socket.handler(this::receive);
+            socket.exceptionHandler(thrown -> reply.tryFail(thrown));
+            socket.closeHandler(closed -> reply.tryFail(new ClosedChannelException()));
+        }
+
+        private void receive(Buffer bytes) {
+            int length = received.appendBuffer(bytes).length() < 4 ? 0 : received.getInt(0);
+            if (length < 0 || length > MAX_REPLY_BYTES || received.length() > 4 + MAX_REPLY_BYTES) {
+                var unused = socket.close();
+            } else if (received.length() >= 4 + length) {
+                reply.tryComplete(received);
+            }
+        }
+
+        Future<Buffer> exchange(Buffer request) {
+            Promise<Buffer> next = Promise.promise();
+            reply = next;
+            received = Buffer.buffer();
+            var unused =
+                    socket.write(encode(request.length()).appendBuffer(request)).onFailure(next::tryFail);
+            return next.future();
+        }
+
+        /** Sends a request id, an operation and its arguments. Returns the error code, which follows the length, id and zxid. */
+        Future<Integer> call(Object... fields) {
+            return exchange(encode(fields)).map(bytes -> bytes.getInt(16));
+        }
+    }
+}
