@@ -7,6 +7,7 @@ import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 
@@ -21,6 +22,11 @@ final class ApprovalPromise {
                 .toList();
         List<ObservedMember> responding =
                 voters.stream().filter(ObservedMember::up).toList();
+        Instant now = state.reading().answeredAt();
+        String scraped = state.reading().member();
+        if (!state.service(now).serves() && state.membership().voters().contains(scraped)) {
+            assertThat(advice.apply(scraped).reason()).as(scraped).isNotIn(Reason.TOLERATED, Reason.ALREADY_FAILING);
+        }
         for (ObservedMember leader : responding) {
             if (!leader.signals().isTrue(Signal.LEADS)) {
                 continue;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.health.restart.RestartAdvice;
@@ -130,6 +131,21 @@ class RestartProofTest {
     }
 
     @Test
+    void oneFailedCheckOfAPeerRefusesAndAPassedCheckShowsAMemberRunning() {
+        Model model = new Model(false, 3);
+        Node checked = model.nodes.get(1);
+        model.run(5);
+        checked.check = ClientCheck.Outcome.FAILED;
+        model.run(1);
+        assertThat(model.advice(model.nodes.get(2)).message()).contains("m1 (its client check fails or times out)");
+
+        checked.check = ClientCheck.Outcome.PASSED;
+        checked.portOpen = false;
+        model.run(2);
+        assertThat(model.advice(checked).message()).contains("may be running: it has passed a client check");
+    }
+
+    @Test
     void aSettingNeedsItsSignal() {
         String profile = PROFILE.formatted("leader").replace("can-lead: [", "electable: [");
         assertThatThrownBy(() -> Model.watch(profile, 3)).hasMessageContaining("can-lead");
@@ -141,6 +157,7 @@ class RestartProofTest {
         boolean portOpen = true;
         boolean eligible = true;
         boolean synchronous = true;
+        ClientCheck.Outcome check;
 
         Node(String name) {
             this.name = name;
@@ -223,8 +240,12 @@ class RestartProofTest {
         }
 
         private RecordedLook scrape(Node node) {
+            List<ClientCheck> checks = node.check == null
+                    ? List.of()
+                    : List.of(new ClientCheck(ClientCheck.Kind.READ, node.check, now, 0, null));
             if (!node.running || !node.portOpen) {
-                return RecordedLooks.of(1, now, now, node.name, ScrapeFailure.REFUSED, 0, "", false);
+                return new RecordedLook(
+                        1, now, now, node.name, ScrapeFailure.REFUSED, 0, "", false, null, Map.of(), checks);
             }
             ObjectNode json = JsonNodeFactory.instance
                     .objectNode()
@@ -235,7 +256,7 @@ class RestartProofTest {
                     .put("synchronous", node.synchronous)
                     .put("needed", needed);
             json.remove(unreadable);
-            return RecordedLooks.of(
+            return new RecordedLook(
                     1,
                     now,
                     now,
@@ -245,7 +266,8 @@ class RestartProofTest {
                     "",
                     false,
                     null,
-                    Map.of("self", new JsonResponse(200, json, null)));
+                    Map.of("self", new JsonResponse(200, json, null)),
+                    checks);
         }
     }
 }

@@ -12,6 +12,12 @@ import org.junit.jupiter.api.Test;
 class RestartRecordingsTest {
 
     @Test
+    void aRefusalNamesTheVotersThatAreNotWatched() {
+        assertThat(Replayed.of("findings/etcd/grow-to-five").adviceAt(55, "m1").message())
+                .contains("Not watched, and so not counted: m3, m4.");
+    }
+
+    @Test
     void aSecondRollingRestartContinues() {
         Replayed replayed = Replayed.of("findings/etcd/second-rolling-restart");
         assertThat(replayed.fired()).doesNotContain("crash-loop");

@@ -11,8 +11,8 @@ import java.util.Map;
 /**
  * Whether a member can be restarted now, and why. Missing evidence counts against a restart.
  *
- * <p>The promise: a voter is approved only if the cluster's own counts agree that it is not running, or if the members that remain form a
- * quorum with an eligible leader and the followers that it needs to commit. Only a repair that the profile declares is exempt.
+ * <p>The promise: a voter is approved only if the cluster's own counts agree that it is not running, or if the cluster serves and those that remain
+ * form a quorum with an eligible leader and the followers that it needs to commit. Only a repair that the profile declares is exempt.
  *
  * @param voters the number of voters, including those that are not configured
  * @param majority how many of them a quorum needs

@@ -69,6 +69,7 @@ final class RestartCheck {
                 .or(this::checkFailing)
                 .or(this::checkCluster)
                 .or(this::checkQuorum)
+                .or(this::checkService)
                 .orElseGet(() -> advice(Reason.TOLERATED, List.of()));
     }
 
@@ -216,7 +217,16 @@ final class RestartCheck {
                 .or(() -> checkConditions(verdict -> conditions.mayFollowFrom(target.name(), verdict)))
                 .or(() -> refuse(Reason.MEMBERSHIP_UNKNOWN, conflictingLists()))
                 .or(this::checkRoles)
+                .or(this::checkService)
                 .or(() -> Optional.of(advice(Reason.ALREADY_FAILING, List.of())));
+    }
+
+    /** It comes last, because the other reasons name the member or condition at fault. */
+    private Optional<RestartAdvice> checkService() {
+        return Optional.ofNullable(state.service(now).reason())
+                .filter(reason -> quorum.mayVote(target))
+                .map(reason -> advice(
+                        Reason.NOT_SERVING, List.of(), "The cluster is not known to serve (" + reason.word() + ")."));
     }
 
     private List<String> unreliablePeers() {

@@ -1,5 +1,6 @@
 package io.quorumwatch.health.restart;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
@@ -106,7 +107,15 @@ final class RestartQuorum {
      */
     @Nullable
     String doubtThatTargetIsDown() {
-        if (state.plan().catalogue().topology() == Topology.MESH || !target.stopped() || !mayVote(target)) {
+        Instant closed = target.failingSince();
+        if (closed == null || !target.stopped() || !mayVote(target)) {
+            return null;
+        }
+        if (target.checks().stream()
+                .anyMatch(check -> check.passed() && check.at().isAfter(closed))) {
+            return "it has passed a client check since";
+        }
+        if (state.plan().catalogue().topology() == Topology.MESH) {
             return null;
         }
         List<ObservedMember> leaders = replicas.stream()
@@ -211,6 +220,9 @@ final class RestartQuorum {
         MemberStatus status = member.status();
         if (Objects.equals(status.healthy(), false) || status.connectionFailed()) {
             return "its health probe fails or times out";
+        }
+        if (member.checks().stream().anyMatch(ClientCheck::failed)) {
+            return "its client check fails or times out";
         }
         if (status.alarmed()) {
             return "an alarm is armed";

@@ -49,7 +49,8 @@ final class RestartText {
             case NO_VOTE -> target.name() + " does not vote.";
             case NO_SINGLE_LEADER ->
                 render("The {term:cluster} does not have exactly one {term:leader}.") + lacking(Signal.LEADS);
-            case MAJORITY_AT_RISK -> "Without " + target.name() + ", " + shortfall() + needs + lacking(Signal.BONDS);
+            case MAJORITY_AT_RISK ->
+                "Without " + target.name() + ", " + shortfall() + needs + lacking(Signal.BONDS) + unwatched();
             case ALREADY_DOWN -> target.name() + " is not running, so starting it cannot reduce availability.";
             case ALREADY_FAILING ->
                 target.name() + " serves no clients ("
@@ -84,6 +85,14 @@ final class RestartText {
         return scraped && member.status().connection() != null
                 ? member.name() + " responds to scrapes, but its health probe did not complete in time."
                 : "The scrape of " + member.name() + " did not complete in time.";
+    }
+
+    private String unwatched() {
+        List<String> names = state.membership().unwatched().stream()
+                .map(peer -> peer.name().isEmpty() ? peer.id() : peer.name())
+                .sorted()
+                .toList();
+        return names.isEmpty() ? "" : " Not watched, and so not counted: " + String.join(", ", names) + ".";
     }
 
     private String shortfall() {
