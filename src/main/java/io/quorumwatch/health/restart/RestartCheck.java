@@ -281,8 +281,10 @@ final class RestartCheck {
                         Reason.MAJORITY_AT_RISK,
                         quorum.remaining() < quorum.majority() ? List.of(target.name()) : List.of()))
                 .or(this::checkRoles)
-                // This includes the target, whose restart would erase its history.
-                .or(() -> refuse(Reason.UNSTABLE, voters(quorum::isUnstable)));
+                // This includes the target, whose restart would erase its history, also of a dropout that has only
+                // begun.
+                .or(() -> refuse(Reason.UNSTABLE, voters(quorum::isUnstable)))
+                .or(() -> refuse(Reason.STALE, target.up() || target.stopped() ? List.of() : List.of(target.name())));
     }
 
     private Optional<RestartAdvice> checkRoles() {

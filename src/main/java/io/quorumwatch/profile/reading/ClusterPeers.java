@@ -49,7 +49,11 @@ final class ClusterPeers {
         this.names = names;
         Topology topology = profile.catalogue().topology();
         pollEvery = cluster.pollEvery();
-        links = new LeaderLinks(members, this::idOf, topology, ClusterTerms.of(cluster, 0), maxAge);
+        Duration countAge = Stream.of(Signal.FOLLOWERS, Signal.BONDS)
+                .flatMap(signal -> profile.signals().getOrDefault(signal, List.of()).stream())
+                .map(Source::maxAge)
+                .reduce(Duration.ZERO, Duration::plus);
+        links = new LeaderLinks(members, this::idOf, topology, ClusterTerms.of(cluster, 0), countAge);
         claims = new LeaderClaims(topology != Topology.EXTERNAL);
         lag = new ProvenLag(maxAge.plus(pollEvery.multipliedBy(6)).plus(cluster.scrapeTimeout()));
     }

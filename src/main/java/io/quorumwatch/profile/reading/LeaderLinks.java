@@ -44,7 +44,7 @@ final class LeaderLinks {
     private final Duration longestElection;
     private @Nullable Instant electingSince;
 
-    /** {@code members} is a view that the caller keeps current. {@code maxAge} is how old a value in a scrape may be. */
+    /** {@code members} is a view that the caller keeps current. {@code maxAge} is how old the leader's count of followers may be. */
     LeaderLinks(
             Map<String, Follower> members,
             UnaryOperator<String> idOf,
