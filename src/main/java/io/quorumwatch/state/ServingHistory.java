@@ -86,7 +86,8 @@ record ServingHistory(
         Instant since = Objects.requireNonNullElse(member.failingSince(), now);
         Serving next = become(symptoms.whyUnreachable(), since);
         boolean gone = member.reachability(now) == Reachability.REFUSED;
-        Stability after = stability.withInterruption(!gone && (stability.interrupted() || serving.serves()));
+        Stability after = stability.withInterruption(
+                !gone && (stability.interrupted() || serving.serves() || serving.reason() == Reason.STARTING));
         return new ServingHistory(next, after, Progress.STARTED);
     }
 
