@@ -5,6 +5,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.UserProfile;
 import java.util.Arrays;
@@ -45,8 +46,13 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
                         "notify",
                         fingerprint(config.notification()),
                         "maintenance",
-                        digest(config.maintenance().stream())),
+                        digest(config.maintenance().stream().map(SharedConfig::describe))),
                 clusters);
+    }
+
+    /** The text that released agents hash, which has no later component. */
+    private static String describe(Maintenance window) {
+        return window.toString().replaceFirst(", restart=false]$", "]");
     }
 
     private static String group(WatchPlan plan) {
