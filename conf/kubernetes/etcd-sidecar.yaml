@@ -9,6 +9,7 @@ data:
       journal-directory: /var/lib/quorumwatch/journal
     http:
       listen: 127.0.0.1:9745
+    # Do not add notify here: every sidecar would send each alert, and a deleted pod forgets what it must resolve.
     # Every sidecar watches all members: lag and a cut connection show only in comparison.
     clusters:
       - name: kv
@@ -51,6 +52,8 @@ spec:
   replicas: 3
   # The first member cannot become ready alone.
   podManagementPolicy: Parallel
+  # A rolling update ignores the disruption budget, and can delete the pod that the quorum depends on. See kubernetes.md for the loop.
+  updateStrategy: {type: OnDelete}
   selector: {matchLabels: {app: etcd}}
   template:
     metadata:
@@ -77,6 +80,9 @@ spec:
             - --listen-peer-urls=http://0.0.0.0:2380
             - --initial-advertise-peer-urls=http://$(POD_NAME).etcd-peers:2380
             - --initial-cluster=etcd-0=http://etcd-0.etcd-peers:2380,etcd-1=http://etcd-1.etcd-peers:2380,etcd-2=http://etcd-2.etcd-peers:2380
+          # Without requests, etcd would get less CPU than its sidecar and be killed first.
+          resources:
+            requests: {cpu: 500m, memory: 1Gi}
           env: &pod-name
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
           securityContext: &restricted
@@ -94,15 +100,20 @@ spec:
             requests: {cpu: 50m, memory: 256Mi}
             limits: {memory: 512Mi}
           # An httpGet path cannot contain the pod's name, so bash makes the request.
+          # Under NOSPACE a member that still answers reads stays ready, so that clients can delete keys and compact.
           readinessProbe:
             exec:
               command:
                 - bash
                 - -c
                 - |
-                  exec 3<>/dev/tcp/127.0.0.1/9745 &&
-                    printf 'GET /health/kv/members/%s HTTP/1.0\r\n\r\n' "$POD_NAME" >&3 &&
-                    read -r _ status _ <&3 && cat <&3 && [ "$status" = 200 ]
+                  get() { exec 3<>"/dev/tcp/127.0.0.1/$1" && printf 'GET %s HTTP/1.0\r\n\r\n' "$2" >&3 && cat <&3; }
+                  ok() { [ "${1:9:3}" = 200 ]; }
+                  member=$(get 9745 "/health/kv/members/$POD_NAME")
+                  echo "$member"
+                  ok "$member" || {
+                    [[ $member == *'"unhealthy"'* && $(get 2379 /health) == *NOSPACE* ]] && ok "$(get 2379 '/health?exclude=NOSPACE')"
+                  }
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3

@@ -10,8 +10,10 @@
 {{- $agent := omit ($config.agent | default dict) "journal_directory" -}}
 {{- $_ := set $config "agent" (set $agent "journal-directory" "/var/lib/quorumwatch/journal") -}}
 {{- $_ = set $config "http" (set ($config.http | default dict) "listen" "0.0.0.0:9745") -}}
-{{- if and .Values.ingress.enabled (not (or (get $config.http "external-url") (get $config.http "external_url"))) -}}
-  {{- $_ = set $config.http "external-url" (printf "%s://%s" (empty .Values.ingress.tlsSecret | ternary "http" "https") .Values.ingress.host) -}}
+{{- if not (or (get $config.http "external-url") (get $config.http "external_url")) -}}
+  {{- $ingress := printf "%s://%s" (empty .Values.ingress.tlsSecret | ternary "http" "https") .Values.ingress.host -}}
+  {{- /* A pod's host name resolves nowhere, so without an Ingress, links use the port-forward address. */ -}}
+  {{- $_ = set $config.http "external-url" (.Values.ingress.enabled | ternary $ingress "http://localhost:9745") -}}
 {{- end -}}
 {{- if .Values.fleet.enabled -}}
   {{- if $agent.id }}{{ fail "remove config.agent.id: each agent of a fleet is named after its pod" }}{{ end -}}

@@ -50,6 +50,7 @@ class HelmChartIT {
         JsonNode container = container(manifests);
 
         assertThat(config.fleet()).isNull();
+        assertThat(config.http().externalUrl()).asString().startsWith("http://localhost:9745");
         assertThat(config.http().port())
                 .isEqualTo(container.at("/ports/0/containerPort").asInt());
         assertThat(config.agent().journalDirectory())

@@ -89,7 +89,8 @@ class ShippedFilesTest {
         assertThat(peers.at("/spec/publishNotReadyAddresses").asBoolean()).isTrue();
         assertThat(set.findPath("readinessProbe").toString())
                 .contains(
-                        "/dev/tcp/" + config.http().host() + "/" + config.http().port(),
+                        "/dev/tcp/" + config.http().host() + "/",
+                        "get " + config.http().port() + " ",
                         "/health/" + config.clusters().get(0).name() + "/members/");
     }
 

@@ -19,14 +19,14 @@ public final class SidecarExample {
         return Files.readString(Path.of("conf/kubernetes/etcd-sidecar.yaml"));
     }
 
-    /** Runs one of the sidecar's probes as the kubelet would in that pod, but against an agent on another port. */
+    /** Runs one of the sidecar's probes as the kubelet would in that pod, but with the ports of both the agent and etcd replaced by this one. */
     public static boolean passes(String probe, String pod, URI agent) throws IOException {
         List<String> command = KubeTools.find(manifests(), "StatefulSet")
                 .findPath(probe)
                 .at("/exec/command")
                 .valueStream()
                 .map(JsonNode::asText)
-                .map(argument -> argument.replace("/9745", "/" + agent.getPort()))
+                .map(argument -> argument.replaceAll("\\b(9745|2379)\\b", "" + agent.getPort()))
                 .toList();
         try (ChildProcess process = ChildProcess.start(probe, Path.of("."), Map.of("POD_NAME", pod), command)) {
             return process.awaitEnd(Waiting.LIMIT) == 0;
