@@ -109,6 +109,29 @@ class PatroniCasesTest {
         assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("patroni-stuck");
     }
 
+    /** The primary's postmaster is frozen from second 10 to 50. The results of the write check were removed from the recording. */
+    @Test
+    void aFrozenPostmasterIsAnOutageWithoutAWriteCheck() {
+        Replayed run = Replayed.of("findings/patroni/postmaster-frozen");
+
+        assertThat(run.healthBetween(38, 49)).containsExactly(HealthStatus.NOT_READY);
+        assertThat(run.incidentAt(49).severity()).isEqualTo(Severity.PAGE);
+        assertThat(run.adviceAt(45, "pg2").safe()).isFalse();
+        assertThat(run.healthAt(END)).isNotEqualTo(HealthStatus.NOT_READY);
+    }
+
+    /** Only reserved slots are left from second 11 to 42. The synchronous standby's WAL receiver is frozen from 54. */
+    @Test
+    void aWriteCheckFindsWhatPatroniDoesNotReport() {
+        Replayed run = Replayed.of("findings/patroni/write-check");
+
+        assertThat(run.healthBetween(28, 41)).containsExactly(HealthStatus.NOT_READY);
+        assertThat(run.incidentAt(41).severity()).isEqualTo(Severity.PAGE);
+        assertThat(run.incidentAt(41).firstCause().toString()).contains("remaining connection slots are reserved");
+        assertThat(run.healthAt(53)).isNotEqualTo(HealthStatus.NOT_READY);
+        assertThat(run.healthBetween(80, END)).containsExactly(HealthStatus.NOT_READY);
+    }
+
     /** Patroni gets SIGTERM at second 21, and responds to nothing while it shuts down. */
     @Test
     void aShutdownIsNamedAsAReasonForSilence() {

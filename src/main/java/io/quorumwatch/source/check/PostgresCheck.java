@@ -14,6 +14,7 @@ import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgException;
 import io.vertx.pgclient.SslMode;
+import io.vertx.sqlclient.ClosedConnectionException;
 import io.vertx.sqlclient.Pool;
 import java.net.SocketException;
 import java.util.HashMap;
@@ -57,9 +58,18 @@ final class PostgresCheck implements Check {
                 .setReadIdleTimeout((int) run.timeout().toSeconds() + 1);
         return (run.kind() == Kind.WRITE ? write(run, options) : connect(run, options))
                 .andThen(response -> reachedPort = response.succeeded() ? target.port() : reachedPort)
-                .recover(thrown -> reachedPort != target.port() && thrown instanceof SocketException
-                        ? Future.succeededFuture(CheckResult.denied("cannot reach port " + target.port()))
-                        : Future.failedFuture(thrown));
+                .otherwise(thrown -> classify(run, thrown));
+    }
+
+    /** The client library drops the cause of a failed TLS handshake, so only a network error or the server's own is a failed write. */
+    private CheckResult classify(CheckRun run, Throwable thrown) {
+        if (thrown instanceof SocketException && reachedPort != run.endpoint().port()) {
+            return CheckResult.denied("cannot reach port " + run.endpoint().port());
+        }
+        boolean network = thrown instanceof SocketException || thrown instanceof ClosedConnectionException;
+        return network || run.kind() != Kind.WRITE
+                ? CheckResult.of(thrown)
+                : CheckResult.denied(String.valueOf(thrown.getMessage()));
     }
 
     private static String parameter(CheckRun run, String name, String otherwise) {

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(VertxExtension.class)
 class PostgresCheckVertxTest {
 
+    private static final byte TLS_HANDSHAKE = 22;
     private static final String LOGIN = "write-check: {basic-auth: {username: u, password: p}},";
 
     private final BlockingQueue<ClientCheck> results = new LinkedBlockingQueue<>();
@@ -46,7 +47,7 @@ class PostgresCheckVertxTest {
         server = vertx.createNetServer()
                 .connectHandler(socket -> socket.handler(login -> {
                     received.add(login.toString());
-                    var unused = socket.write(response);
+                    var unused = login.getByte(0) == TLS_HANDSHAKE ? socket.close() : socket.write(response);
                 }))
                 .listen(0, "127.0.0.1")
                 .await();
@@ -86,6 +87,16 @@ class PostgresCheckVertxTest {
         response = Buffer.buffer("HTTP/1.0 400 Bad Request\r\n\r\n");
 
         assertThat(first("connect", "").outcome()).isEqualTo(Outcome.DENIED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"N", "S"})
+    void aFailedTlsHandshakeIsNoOutage(String offer) throws Exception {
+        response = Buffer.buffer(offer);
+
+        assertThat(first("write", LOGIN + "parameters: {postgres-sslmode: require},")
+                        .outcome())
+                .isEqualTo(Outcome.DENIED);
     }
 
     @Test
