@@ -191,6 +191,12 @@ public final class Checker {
             latest = outcome == null
                     ? null
                     : new ClientCheck(spec.kind(), outcome, at, seconds, error == null ? null : error + hint);
+        } else if (latest != null
+                && latest.at()
+                        .plus(interval.multipliedBy(2))
+                        .isBefore(shared.clock().wall())) {
+            // An old result must not vouch for the member throughout a long overload.
+            latest = null;
         }
         boolean failed = outcome == Outcome.FAILED || outcome == Outcome.TIMED_OUT;
         timer.setIn(

@@ -37,6 +37,8 @@ class ClientChecksVertxTest {
 
     private Vertx vertx;
     private MockApi member;
+    private volatile boolean overloaded;
+    private Checker checker;
 
     @BeforeEach
     void start(Vertx vertx) throws Exception {
@@ -52,12 +54,13 @@ class ClientChecksVertxTest {
                 new Look("c", cluster.members().get(0), Instant.EPOCH, Instant.EPOCH, null, Page.EMPTY, false));
         CompletableFuture<Void> ended = new CompletableFuture<>();
         List<Checker> checkers = new ClusterChecks(
-                        vertx, cluster, reader, ScrapeSettings.forVersion("test"), new SystemClock(), () -> false)
+                        vertx, cluster, reader, ScrapeSettings.forVersion("test"), new SystemClock(), () -> overloaded)
                 .of(cluster.members().get(0), news -> ended.complete(null));
         if (checkers.isEmpty()) {
             return null;
         }
-        vertx.runOnContext(ignored -> checkers.get(0).onReading(reading));
+        checker = checkers.get(0);
+        vertx.runOnContext(ignored -> checker.onReading(reading));
         ended.get(Waiting.SECONDS, TimeUnit.SECONDS);
         return checkers.get(0).latest();
     }
@@ -154,6 +157,25 @@ class ClientChecksVertxTest {
         Eventually.passes(
                 "a second check", Waiting.LIMIT, () -> assertThat(sessions).hasSizeGreaterThan(1));
         assertThat(sessions.get(1)).isNotEqualTo(sessions.get(0));
+    }
+
+    @Test
+    void anOverloadedAgentReportsNeitherATimeoutNorAnOldSuccess() throws Exception {
+        overloaded = true;
+        FakeMember stalling = FakeMember.start(vertx, FakeAnswer.page("ok"));
+        assertThat(check(
+                                "checks: {read: {path: /kv}}",
+                                "probe-every: 500ms,",
+                                stalling.metrics().toString())
+                        .passed())
+                .isTrue();
+
+        stalling.answers(FakeAnswer.silence());
+
+        Eventually.passes(
+                "the result expires",
+                Waiting.LIMIT,
+                () -> assertThat(checker.latest()).isNull());
     }
 
     @Test
