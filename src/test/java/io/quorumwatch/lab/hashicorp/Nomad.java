@@ -3,6 +3,7 @@ package io.quorumwatch.lab.hashicorp;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.Resizable;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.testbed.Host;
@@ -82,7 +83,7 @@ public final class Nomad implements SystemUnderTest {
         return Http.send(member, HTTP_PORT, request, body, "X-Nomad-Token: " + MANAGEMENT_TOKEN);
     }
 
-    private record Servers(Path program, Testbed testbed) implements Secured {
+    private record Servers(Path program, Testbed testbed) implements Secured, Resizable {
 
         @Override
         public void start(Host member) {
@@ -158,6 +159,43 @@ public final class Nomad implements SystemUnderTest {
                     .filter(host ->
                             send(host, "GET /v1/status/leader", "").body().contains(host.address() + ":"))
                     .findFirst();
+        }
+
+        @Override
+        public void join(Host member, List<Host> current) {
+            start(member);
+            Time.require(
+                    member.name() + " votes",
+                    Duration.ofSeconds(90),
+                    () -> voters(current.get(0)).contains(member.name() + ".global"));
+        }
+
+        @Override
+        public void retire(Host member, Host through) {
+            if (send(through, "GET /v1/status/leader", "").body().contains(member.address() + ":")) {
+                require(
+                        member,
+                        "PUT /v1/operator/raft/transfer-leadership?address=%s:%d"
+                                .formatted(through.address(), RPC_PORT),
+                        JsonObject.of());
+            }
+            member.stop();
+            String name = member.name() + ".global";
+            require(through, "PUT /v1/agent/force-leave?node=" + name, JsonObject.of());
+            Time.require(name + " has left", Duration.ofSeconds(90), () -> {
+                List<String> voters = voters(through);
+                return !voters.isEmpty() && !voters.contains(name);
+            });
+        }
+
+        private static List<String> voters(Host through) {
+            return send(through, "GET /v1/operator/raft/configuration", "")
+                    .json()
+                    .path("Servers")
+                    .valueStream()
+                    .filter(server -> server.path("Voter").asBoolean())
+                    .map(server -> server.path("Node").asText())
+                    .toList();
         }
 
         @Override
