@@ -17,7 +17,7 @@ conditions:
   bond-flapping: on
   quorum-lost: on
   quorum-margin: on
-  voter-unwatched: on
+  voter-unwatched: {clear-after: 5s}
   history-rewritten: on
   history-diverging: on
   member-lagging: on

@@ -170,6 +170,7 @@ final class MembershipLab {
         Time.sleep(ofSeconds(5));
         cluster.start(member);
         Time.require(member.name() + " serves again", TIMEOUT, () -> cluster.write(member, 1));
+        System.err.println(scenario + " restarted " + member.name());
         stops.add(JsonObject.of("member", member.name(), "from", from, "until", Time.now()));
     }
 

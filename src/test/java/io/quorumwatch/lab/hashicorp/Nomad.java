@@ -6,6 +6,7 @@ import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Resizable;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
 import io.quorumwatch.lab.testbed.Testbed;
@@ -106,6 +107,7 @@ public final class Nomad implements SystemUnderTest {
                     data_dir = "%s/data"
                     bind_addr = "%s"
                     disable_update_check = true
+                    leave_on_interrupt = true
                     server {
                       enabled = true
                       bootstrap_expect = %d
@@ -179,9 +181,8 @@ public final class Nomad implements SystemUnderTest {
                                 .formatted(through.address(), RPC_PORT),
                         JsonObject.of());
             }
-            member.stop();
+            Commands.run("kill -INT %d", member.pid());
             String name = member.name() + ".global";
-            require(through, "PUT /v1/agent/force-leave?node=" + name, JsonObject.of());
             Time.require(name + " has left", Duration.ofSeconds(90), () -> {
                 List<String> voters = voters(through);
                 return !voters.isEmpty() && !voters.contains(name);
