@@ -157,7 +157,9 @@ class MaintenanceIT {
                 "the report",
                 Waiting.LIMIT,
                 () -> assertThat(cli("status").out())
-                        .contains("agent/maintenance  maintenance windows cannot be stored", "maintenance.jsonl.damaged-"));
+                        .contains(
+                                "agent/maintenance  maintenance windows cannot be stored",
+                                "maintenance.jsonl.damaged-"));
         assertThat(post(BODY, BEARER, JSON)).isEqualTo(201);
     }
 
