@@ -20,7 +20,7 @@ checks:
     body: "1"
     expect: "true"
     hint: Give the token the policy `key "quorumwatch/check" { policy = "write" }`.
-    blind-spot: a leader whose disk hangs can go unnoticed
+    blind-spot: a fault that rejects only writes goes unnoticed
 
 parameters:
   # Consul draws it from between 1 s and 2 s, times raft_multiplier, which is 5 by default.

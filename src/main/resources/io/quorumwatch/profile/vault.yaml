@@ -138,7 +138,6 @@ rules:
   # of an outage.
   requests-stuck:
     concern: raft
-    scope: leader
     value: in-flight
     above: 5
     when:
@@ -146,7 +145,7 @@ rules:
       - {value: {rate: in-flight, window: 15s}, above: 0.1}
       - {value: {ratio: [{rate: handled, window: 15s}, in-flight]}, below: 0.2}
     for: {warning: 5s, page: 15s, clear-after: 10s}
-    summary: requests pile up on the Vault leader, and nothing is committed
+    summary: "requests pile up on {member}, and nothing is committed"
     description: More than {threshold} requests are waiting, their number grows, and few finish.
     remedy: >-
       Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it does,

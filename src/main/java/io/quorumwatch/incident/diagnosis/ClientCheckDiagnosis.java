@@ -75,7 +75,7 @@ final class ClientCheckDiagnosis implements Diagnosis {
                 "The " + check.kind().word() + " check through " + leader.name() + " fails: \"" + check.error() + "\".";
         return new Hypothesis(
                 FAILING,
-                null,
+                leader.name(),
                 List.of(new Fact(Truth.TRUE, () -> error)),
                 List.of(),
                 List.of(),
