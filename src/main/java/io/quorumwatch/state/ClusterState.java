@@ -211,6 +211,13 @@ public final class ClusterState {
         return hasServed() && !service(now).serves() && new ServiceEvidence(this, now).lacksLeader();
     }
 
+    /** Whether a member's previous leader fell before it had lasted or committed. */
+    public boolean leadersFall() {
+        return serving.stream()
+                .anyMatch(member ->
+                        member.tenure().followsShortOne() && !member.tenure().established());
+    }
+
     /** How long {@link #service} holds without another reading. */
     public Duration serviceValidity() {
         return plan.cluster().readingsLast().plus(plan.electionAllowance());

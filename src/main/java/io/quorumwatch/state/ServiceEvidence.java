@@ -36,7 +36,7 @@ final class ServiceEvidence {
     Proof proof() {
         Proof best = Proof.NONE;
         for (ObservedMember member : cluster.members()) {
-            if (servesClients(member) && isCurrent(member) && history(member).isSound()) {
+            if (servesClients(member) && isCurrent(member) && isSound(member)) {
                 Proof own = plan.needsLeader() ? proofThrough(member) : Proof.PROVEN;
                 if (own == Proof.PROVEN) {
                     return own;
@@ -45,6 +45,13 @@ final class ServiceEvidence {
             }
         }
         return best;
+    }
+
+    /** A load balancer's own state is unknown, but the member that answered through it is evidence for the cluster. */
+    private boolean isSound(ObservedMember member) {
+        return member.loadBalanced()
+                ? !history(member).showsFault()
+                : history(member).isSound();
     }
 
     private Proof proofThrough(ObservedMember member) {
@@ -60,7 +67,11 @@ final class ServiceEvidence {
             return leaders.stream().anyMatch(leader -> canCommit(leader, active)) ? Proof.PROVEN : Proof.NONE;
         }
         ObservedMember last = cluster.lastLeader();
-        boolean follows = advances || member.signals().isTrue(Signal.HEARS_LEADER);
+        // A learner never campaigns, so it names its last leader for ever. Its claim needs support once a peer has lost
+        // that leader.
+        boolean disputed = members().stream()
+                .anyMatch(peer -> isCurrent(peer) && !history(peer).isAttached());
+        boolean follows = advances || (member.signals().isTrue(Signal.HEARS_LEADER) && (active || !disputed));
         if (!follows || !leaderMayBeUnseen() || (last != null && hasPrimary() && Symptoms.failsCheck(last))) {
             return Proof.NONE;
         }
@@ -107,7 +118,8 @@ final class ServiceEvidence {
     /** Whether any member's readiness is 200. */
     boolean anyMemberServes() {
         return members().stream()
-                .anyMatch(member -> cluster.serving(member.name(), now).serves());
+                .anyMatch(member ->
+                        cluster.serving(member.name(), now).serves() || (member.loadBalanced() && isCurrent(member)));
     }
 
     /** Why there is no proof. It is an outage only if the members that the agent cannot see are too few to serve. */

@@ -165,7 +165,7 @@ final class ServingRules implements RaftRules.Part {
         Service service = view.state().service(now);
         boolean leaderless = service.reason() == Service.Reason.NO_LEADER || view.singleLeader(now) == null;
         boolean mostUnwatched = view.unnamed() >= view.state().membership().majority();
-        if (!service.serves() && leaderless && !mostUnwatched && !anyStalled(now, view)) {
+        if (!service.serves() && leaderless && !mostUnwatched && !namesFormerLeaders(now, view)) {
             findings.reportUnknown(NO_SERVING_MEMBER, null, Followers.noLeader(now, view), Map::of);
             return;
         }
@@ -183,9 +183,11 @@ final class ServingRules implements RaftRules.Part {
         findings.reportSeen(!failing.isEmpty(), NO_SERVING_MEMBER, null, since, () -> new TreeMap<>(failing));
     }
 
-    /** Stalled members go on naming the leader that they last heard, which delays {@code leader-absent}. */
-    private static boolean anyStalled(Instant now, ClusterView view) {
-        return view.count(member -> view.state().serving(member.name(), now).reason() == Serving.Reason.STALLED) > 0;
+    /** Stalled members and leaders that keep falling hide the absence of a leader, which delays {@code leader-absent}. */
+    private static boolean namesFormerLeaders(Instant now, ClusterView view) {
+        return view.state().leadersFall()
+                || view.count(member -> view.state().serving(member.name(), now).reason() == Serving.Reason.STALLED)
+                        > 0;
     }
 
     private static boolean hasOwnCondition(MemberView member, Serving serving) {
