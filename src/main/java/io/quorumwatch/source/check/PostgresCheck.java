@@ -17,8 +17,6 @@ import io.vertx.pgclient.SslMode;
 import io.vertx.sqlclient.ClosedConnectionException;
 import io.vertx.sqlclient.Pool;
 import java.net.SocketException;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -135,8 +133,8 @@ final class PostgresCheck implements Check {
                             .setSslMode(SslMode.of(mode))
                             .setSslOptions(trust.copy()
                                     .setHostnameVerificationAlgorithm(mode.equals("verify-full") ? "HTTPS" : ""))
-                            .setProperties(new HashMap<>(Map.of(
-                                    "application_name", "quorumwatch", "statement_timeout", "" + TIMEOUT_MILLIS)));
+                            .addProperty("application_name", "quorumwatch")
+                            .addProperty("statement_timeout", "" + TIMEOUT_MILLIS);
                     Pool pool = PgBuilder.pool()
                             .with(options)
                             .connectingTo(server)

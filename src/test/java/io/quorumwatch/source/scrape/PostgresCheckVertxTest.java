@@ -100,6 +100,14 @@ class PostgresCheckVertxTest {
     }
 
     @Test
+    void aWriteSetsItsEncodingAndTimeout() throws Exception {
+        response = error("28P01");
+
+        assertThat(first("write", LOGIN).passed()).isFalse();
+        assertThat(received.get(0)).contains("client_encoding\0utf8", "statement_timeout\0" + 4000);
+    }
+
+    @Test
     void thePasswordOfTheRestApiIsNotSent() throws Exception {
         assertThat(first("write", "basic-auth: {username: u, password: p}, write-check: true,")
                         .outcome())
