@@ -98,8 +98,9 @@ final class FleetAssembly {
         context = agentContext;
         SharedConfig shared = share(config);
         coordinator.resume(shared, restoredClusters());
+        boolean tls = Objects.requireNonNull(config.fleet()).tls() != null;
         Consumer<Buffer> rosters = message -> transport.publish("rosters", message);
-        transport.subscribe("rosters", (sender, message) -> discovery.receive(message));
+        transport.subscribe("rosters", (sender, message) -> discovery.receive(message, tls));
         // Each side of a new connection both offers and asks, because the other may not be listening yet.
         transport.subscribe("rosters-wanted", (sender, empty) -> discovery.share(rosters));
         transport.onMembership(agents -> {

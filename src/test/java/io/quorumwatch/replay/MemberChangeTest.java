@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
@@ -46,6 +47,29 @@ class MemberChangeTest {
                 .flatExtracting(Incident::conditions)
                 .extracting(IncidentCondition::condition)
                 .contains("member-down", "quorum-lost");
+    }
+
+    /** etcd 3.6, recorded with {@code file-sd}: m2 and m3 are killed and taken out of the file at the same time. */
+    @Test
+    void aMajorityThatDiesAndLeavesDiscoveryPagesWithinTwentySeconds() throws IOException {
+        Path recording = Path.of("src/test/resources/findings/etcd/majority-leaves-discovery");
+        Instant killed = Instant.parse("2026-12-26T12:54:35.131Z");
+        List<Incident> pages = new ArrayList<>();
+        new Replay(TestClusters.load(recording.resolve(RecordingFiles.CONFIG)), Profiles.load(), Replay.Sight.ALL)
+                .play(recording, message -> {
+                    if (message instanceof Incident incident && incident.severity() == Severity.PAGE) {
+                        pages.add(incident);
+                    }
+                });
+
+        assertThat(pages).isNotEmpty().noneMatch(Incident::resolved);
+        assertThat(pages.get(0).at()).isBetween(killed, killed.plusSeconds(20));
+        assertThat(pages.get(0).conditions())
+                .extracting(IncidentCondition::condition)
+                .contains("quorum-lost");
+        assertThat(pages.get(0).conditions())
+                .extracting(IncidentCondition::subject)
+                .contains("m2", "m3");
     }
 
     @Test

@@ -92,7 +92,7 @@ final class ClusterSources {
     }
 
     void restore(Roster.State state) {
-        roster.restore(state, config.access());
+        roster.restore(state, config);
         restored = true;
         if (!stopped) {
             changed.run();

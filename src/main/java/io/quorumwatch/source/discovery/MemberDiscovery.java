@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -205,8 +206,9 @@ public final class MemberDiscovery extends VerticleBase {
     }
 
     /** Takes in what another agent has {@linkplain #share shared}. */
-    public void receive(Buffer message) {
-        context.executeBlocking(() -> rosters.receive(message))
+    public void receive(Buffer message, boolean authenticated) {
+        Set<String> watched = clusters.values().stream().map(Watched::key).collect(Collectors.toSet());
+        context.executeBlocking(() -> rosters.receive(message, authenticated, watched))
                 .onSuccess(states -> clusters.values()
                         .forEach(each ->
                                 Optional.ofNullable(states.get(each.key())).ifPresent(each.sources()::restore)));

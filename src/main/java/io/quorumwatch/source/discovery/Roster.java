@@ -1,8 +1,10 @@
 package io.quorumwatch.source.discovery;
 
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.discovery.MemberReport.Listed;
 import java.net.URI;
@@ -42,11 +44,15 @@ final class Roster {
     private boolean incomplete = true;
 
     /** Adds what an earlier run or another agent knew. What this agent has seen itself takes precedence. */
-    void restore(State state, MemberConfig.Access access) {
+    void restore(State state, DiscoverConfig config) {
+        AllowedHosts allowed = config.memberList();
         list = listConfirmed || state.list().isEmpty() ? list : state.list();
         state.ids().forEach(ids::putIfAbsent);
         List<MemberConfig> stored = state.members().stream()
-                .map(each -> new MemberConfig(each.name(), each.role(), each.url(), access, null))
+                .filter(each -> allowed == null || allowed.covers(String.valueOf(UrlHost.host(each.url()))))
+                .filter(each -> !config.access().speaksTls()
+                        || "https".equals(each.url().getScheme()))
+                .map(each -> new MemberConfig(each.name(), each.role(), each.url(), config.access(), null))
                 .toList();
         discovered = MemberMerge.of(discovered, List.of(new Found(stored, List.of())))
                 .members();

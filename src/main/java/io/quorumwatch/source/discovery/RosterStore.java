@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -102,13 +103,17 @@ final class RosterStore {
         return Buffer.buffer(JSON.valueToTree(rosters).toString());
     }
 
-    /** Stores the rosters that another agent has sent, and returns them. */
-    Map<String, Roster.State> receive(Buffer message) throws IOException {
+    /**
+     * Returns the rosters that another agent has sent, and stores those that are not watched here. Of an agent that is not authenticated,
+     * only the member list counts, because its URLs are used only where {@code allow} covers them.
+     */
+    Map<String, Roster.State> receive(Buffer message, boolean authenticated, Set<String> watched) throws IOException {
         Map<String, Roster.State> rosters =
                 JSON.readerForMapOf(Roster.State.class).readValue(message.getBytes());
-        rosters.keySet().removeIf(key -> !key.matches("[0-9a-f-]{36}"));
+        rosters.replaceAll(
+                (key, state) -> authenticated ? state : new Roster.State(state.list(), List.of(), state.ids()));
         rosters.forEach((key, state) -> {
-            var unused = save(key, state);
+            var unused = key.matches("[0-9a-f-]{36}") && !watched.contains(key) && save(key, state);
         });
         return rosters;
     }

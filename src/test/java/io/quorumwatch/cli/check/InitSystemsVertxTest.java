@@ -110,6 +110,20 @@ class InitSystemsVertxTest {
                 .startsWith("# patroni");
     }
 
+    @ParameterizedTest
+    @CsvSource({"consul, 1", "patroni, 0"})
+    void suggestsMemberListInACommentIfTheSystemHasOne(String system, int comments, Vertx vertx) throws Exception {
+        serve(vertx, system);
+
+        Ended ended = init(members.stream().map(MockApi::address).toArray(String[]::new));
+
+        assertThat(ended.code()).isZero();
+        assertThat(ended.outLines())
+                .filteredOn(line -> line.contains("member-list"))
+                .hasSize(comments)
+                .allMatch(line -> line.startsWith("#") && line.contains("discover: {member-list: {allow: ["));
+    }
+
     @Test
     void allVaultNodesNeedNoToken(Vertx vertx) throws Exception {
         serve(vertx, "vault");

@@ -112,7 +112,8 @@ class RosterTest {
     private void restartAgent() {
         var unused = new RosterStore(journal).save(RosterStore.key(cluster), roster.state());
         roster = new Roster();
-        roster.restore(new RosterStore(journal).load(RosterStore.key(cluster)), MemberConfig.Access.PLAIN);
+        roster.restore(
+                new RosterStore(journal).load(RosterStore.key(cluster)), Objects.requireNonNull(cluster.discover()));
     }
 
     private void discoverByDns(String more) {
@@ -182,7 +183,7 @@ class RosterTest {
         cluster = cluster(FOLLOWING.replace("10.0.0.1:", "10.0.0.9:"));
         roster.restore(
                 new Roster.State(List.of(entry(1), entry(2), entry(3)), List.of(), Map.of()),
-                MemberConfig.Access.PLAIN);
+                Objects.requireNonNull(cluster.discover()));
         voters.clear();
         voters.addAll(List.of(7, 8, 9));
         assertThat(scrape()).containsExactly("m7", "m8", "m9");
@@ -280,11 +281,45 @@ class RosterTest {
                 .doesNotHaveDuplicates();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | discover: {dns: {name: a}}                                   | m1 m2 m3
+            false | discover: {dns: {name: a}}                                   | m1
+            true  | discover: {dns: {name: a}}, tls: {server-name: a}            | m1
+            true  | discover: {dns: {name: a}, member-list: {allow: [10.0.0.2]}} | m1 m2
+            false | discover: {dns: {name: a}, member-list: {allow: [10.0.0.2]}} | m1 m2
+            """)
+    void aPeersRosterAddsOnlyHostsThatThisAgentCanTrust(boolean authenticated, String keys, String watched)
+            throws IOException {
+        discoverByDns("");
+        dieAndLeaveDns(2, 3);
+        cluster = cluster(keys);
+        String key = RosterStore.key(cluster);
+        var unused = new RosterStore(journal)
+                .receive(RosterStore.encode(Map.of(key, roster.state())), authenticated, Set.of());
+        roster = new Roster();
+        roster.restore(new RosterStore(journal).load(key), Objects.requireNonNull(cluster.discover()));
+        assertThat(String.join(" ", resolve())).isEqualTo(watched);
+    }
+
+    /** Otherwise two agents that differ would each see a change to send, forever. */
+    @Test
+    void aPeersRosterDoesNotReplaceThatOfAWatchedCluster() throws IOException {
+        discoverByDns("");
+        String key = RosterStore.key(cluster);
+        RosterStore store = new RosterStore(null);
+        assertThat(store.save(key, roster.state())).isTrue();
+        assertThat(store.receive(RosterStore.encode(Map.of(key, Roster.State.EMPTY)), true, Set.of(key)))
+                .containsKey(key);
+        assertThat(store.save(key, roster.state())).isFalse();
+    }
+
     @Test
     void readsFormatVersionOne() {
         cluster = cluster(DNS);
         Path fixture = Path.of("src/test/resources/stored/rosters-1");
-        roster.restore(new RosterStore(fixture).load(RosterStore.key(cluster)), MemberConfig.Access.PLAIN);
+        roster.restore(
+                new RosterStore(fixture).load(RosterStore.key(cluster)), Objects.requireNonNull(cluster.discover()));
         assertThat(resolve()).containsExactly("m1", "m2", "m3");
     }
 
