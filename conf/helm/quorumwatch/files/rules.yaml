@@ -575,7 +575,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: no member serves clients{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Every running voter is stalled, has no leader, fails its health check or does not accept new connections. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Every running voter is stalled, has no leader, fails its health check or does not accept new connections. Run `quorumwatch status` to see why each member fails, then check their disks (`df`) and certificates. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeDeregistered
         expr: quorumwatch:condition_firing:alerting{condition="node-deregistered"}
         labels:

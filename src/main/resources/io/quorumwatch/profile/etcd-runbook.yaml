@@ -282,4 +282,5 @@ remedies:
   member-never-joined.absent: >-
     Start {member} on {host}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead.
   disk-slow: Run `iostat -x 1 5` on {host} and check for other writers. Consider a dedicated disk for the WAL of {member} (--wal-dir).
-  no-serving-member: Run `etcdctl endpoint health --cluster` and `etcdctl alarm list` to see why the members fail requests.
+  no-serving-member: &serving Run `etcdctl endpoint health --cluster` and `etcdctl alarm list` to see why the members fail requests.
+  no-serving-member.first: *serving

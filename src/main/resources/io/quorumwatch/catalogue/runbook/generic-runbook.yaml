@@ -271,6 +271,7 @@ remedies:
     Check that {member} is running on {host}, then run `curl -m 5 {url}` from the agent's host, with the agent's credentials. A refused
     connection means that it is stopped, and a timeout that it is frozen or cut off.
   member-not-serving.first: "Read the log of {member}, then check its disk and its network path to the {term:leader}."
+  no-serving-member.first: "Run `quorumwatch status` to see why each {term:member} fails, then check their disks (`df`) and certificates."
   member-hung.first: "{process-state}."
   member-booting.first: Check that {member} reaches its peers and has the same {term:cluster} settings as they have.
   member-degraded.first: "{log:degraded|error|warn}."
