@@ -225,8 +225,8 @@ class NotifierVertxTest {
         status = 401;
         start("{webhooks: URL/hook}");
         publish(Trouble.paging("kv"));
-        publish(resolved("kv"));
         assertThat(next(requests).signature()).isNull();
+        publish(resolved("kv"));
 
         Files.writeString(directory.resolve("secret"), "corrected\n");
         await(notifier.change(
