@@ -142,6 +142,8 @@ causes:
     remedy:
       - if: [detail.failure=tls]
         step: New TLS connections fail. {certificate}.
+      - if: [detail.failure=dns]
+        step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
       - >-
         Find the clients that hold connections to {member} on {host} (`ss -tn state established`) and close them, or raise LimitNOFILE.
         etcd stops accepting clients 150 below its file descriptor limit.

@@ -2,6 +2,7 @@ package io.quorumwatch.lab;
 
 import static java.time.Duration.ofSeconds;
 
+import io.quorumwatch.cli.agent.DiscoveredMembers;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
@@ -10,7 +11,9 @@ import io.quorumwatch.lab.score.Observed.IncidentChange;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
+import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -99,8 +102,12 @@ final class MembershipLab {
         publishTargets();
         String entry = Stream.concat(Stream.of("profile: " + system.name(), roster()), cluster.settings().stream())
                 .collect(Collectors.joining(", ", "- {name: " + scenario + ", ", "}\n"));
-        ClusterConfig config = ConfigLoader.parse(
-                        "clusters:\n" + entry, directory.resolve("lab.yaml"), TestClusters.VOCABULARY)
+        // A recording starts with the members that discovery has found.
+        ClusterConfig config = new DiscoveredMembers(vertx, Profiles.load(), new SystemClock())
+                .of(
+                        ConfigLoader.parse(
+                                "clusters:\n" + entry, directory.resolve("lab.yaml"), TestClusters.VOCABULARY),
+                        (name, found, problems) -> problems.forEach(System.err::println))
                 .clusters()
                 .get(0);
         try (LiveAgent.Watch watch = agent.watch(scenario, List.of(), entry);

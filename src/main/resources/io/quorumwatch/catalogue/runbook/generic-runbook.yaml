@@ -264,6 +264,8 @@ remedies:
   connections-failing:
     - if: [detail.failure=tls]
       step: New TLS connections fail. {certificate}.
+    - if: [detail.failure=dns]
+      step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
     - Check the open connections (`ss -s`) and the file descriptor limit of {member} on {host}. Close idle connections or raise LimitNOFILE.
 
   # First steps of conditions that have several possible causes. The runbook page and Prometheus alerts show them; incidents do not.

@@ -143,6 +143,14 @@ class EtcdCausesTest {
     }
 
     @Test
+    void aNameThatDoesNotResolveIsNotBlamedOnFileDescriptors() {
+        Case.of("etcd", 3)
+                .fires("connections-failing", "m2", Severity.WARNING, Map.of("failure", "dns"))
+                .ranking()
+                .advises("connections-failing", "Check DNS on the agent's host");
+    }
+
+    @Test
     void longDefragmentationIsNamedAndNotInterrupted() {
         Case.of("etcd", 3)
                 .fires("apply-stalled", "m2", Severity.PAGE, Map.of("defragmenting", true))
