@@ -26,9 +26,9 @@ class GenericPackagesTest {
     private static final Profiles PROFILES = Profiles.load();
     private static final String SYSTEMS = String.join("|", PROFILES.names());
 
-    /** The profiles, their registry, and the demo, which simulates one system. */
-    private static final Pattern SPECIFIC =
-            Pattern.compile("(profile/(" + SYSTEMS + "|BuiltInProfiles|concern/)|simulate/|cli/Demo).*");
+    /** The profiles, their registry, the demo, which simulates one system, and the check for ZooKeeper's wire protocol with its registry. */
+    private static final Pattern SPECIFIC = Pattern.compile("(profile/(" + SYSTEMS
+            + "|BuiltInProfiles|concern/)|simulate/|cli/Demo|source/check/(ZooKeeper|Protocol)).*");
 
     /** Role names that are also terms of the generic API. */
     private static final Set<String> GENERIC_ROLES = Set.of("member", "learner", "chain");

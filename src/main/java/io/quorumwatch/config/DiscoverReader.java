@@ -77,7 +77,7 @@ final class DiscoverReader {
         if (!listsMembers) {
             memberList.refuse(
                     "member-list is set, but this cluster's member list is not read",
-                    "a profile that has one (etcd also needs probe-every), or file-sd or dns",
+                    "a profile that has one and probe-every not off, or file-sd or dns",
                     null);
         }
         Section keys = memberList.section("{allow: [10.0.0.0/24]}");

@@ -58,7 +58,7 @@ public final class ProfileVocabulary implements ConfigVocabulary {
     @Override
     public boolean listsMembers(String name, boolean probed) {
         Profile profile = profiles.profile(name);
-        return MemberLists.hasTable(profile) || (probed && "etcd".equals(profile.deriver()));
+        return MemberLists.hasTable(profile) || (probed && profile.catalogue().has("membership-list"));
     }
 
     @Override
