@@ -12,23 +12,11 @@ import java.util.Optional;
  * Checks what a count of voters does not show: that the members that remain include a leader, and the followers that it needs to commit.
  * A missing signal is no obstacle, unless the profile names the setting behind it.
  */
-final class RestartSuccession {
+record RestartSuccession(
+        ClusterState state, ObservedMember target, List<ObservedMember> remaining, Map<Signal, String> settings) {
 
     /** The explanation may contain terminology placeholders, and {@code {member}} for the member to be restarted. */
     record Obstacle(Reason reason, List<ObservedMember> members, String explanation) {}
-
-    private final ClusterState state;
-    private final ObservedMember target;
-    private final List<ObservedMember> remaining;
-    private final Map<Signal, String> settings;
-
-    RestartSuccession(
-            ClusterState state, ObservedMember target, List<ObservedMember> remaining, Map<Signal, String> settings) {
-        this.state = state;
-        this.target = target;
-        this.remaining = remaining;
-        this.settings = settings;
-    }
 
     Optional<Obstacle> check(ObservedMember leader) {
         if (!leader.equals(target)) {

@@ -13,6 +13,7 @@ import io.vertx.core.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens a ZooKeeper session, sends a sync through the leader or sets one znode, and closes the session. The official client is not used
@@ -37,6 +38,9 @@ final class ZooKeeperCheck implements Check {
     /** Until the port has given a session, it may be the wrong one, or be closed to the agent alone. */
     private boolean portConfirmed;
 
+    /** It is kept, because each client loads the TLS key again, which takes seconds on a busy host. */
+    private @Nullable NetClient client;
+
     @Override
     public Future<CheckResult> run(CheckRun run) {
         Endpoint to = run.endpoint();
@@ -49,13 +53,12 @@ final class ZooKeeperCheck implements Check {
                 .setPort(to.port())
                 // A filtered port must fail before the deadline, to be recognized as unconfirmed.
                 .setTimeout((int) run.timeout().toMillis() - 500);
-        NetClient client = run.vertx().createNetClient();
-        run.onEnd(client::close);
+        client = client == null ? run.vertx().createNetClient() : client;
         return (run.parameters().number("secure-client-port", 0) > 0
                         ? run.tls().map(tls -> options.setSsl(true).setSslOptions(tls))
                         : Future.succeededFuture(options))
                 .compose(client::connect)
-                .compose(socket -> converse(run, new Connection(socket)))
+                .compose(socket -> converse(run, new Connection(run, socket)))
                 .otherwise(thrown -> {
                     CheckResult result = CheckResult.of(thrown);
                     return portConfirmed || result.outcome() == Outcome.DENIED
@@ -98,11 +101,10 @@ final class ZooKeeperCheck implements Check {
     }
 
     private static CheckResult result(int code) {
-        if (code == 0 || code == NODE_EXISTS) {
-            return CheckResult.PASSED;
+        if (DENIALS.containsKey(code)) {
+            return CheckResult.denied(DENIALS.get(code));
         }
-        String denial = DENIALS.get(code);
-        return denial != null ? CheckResult.denied(denial) : CheckResult.failed("ZooKeeper error " + code);
+        return code == 0 || code == NODE_EXISTS ? CheckResult.PASSED : CheckResult.failed("ZooKeeper error " + code);
     }
 
     private static Buffer encode(Object... fields) {
@@ -127,8 +129,13 @@ final class ZooKeeperCheck implements Check {
         private Buffer received = Buffer.buffer();
         private Promise<Buffer> reply = Promise.promise();
 
-        Connection(NetSocket socket) {
+        Connection(CheckRun run, NetSocket socket) {
             this.socket = socket;
+            run.onEnd(socket::close);
+            if (socket.isSsl() && socket.sslSession().getSessionContext() != null) {
+                // A resumed session would hide an expired certificate.
+                socket.sslSession().getSessionContext().setSessionTimeout(1);
+            }
             socket.handler(this::receive);
             socket.exceptionHandler(thrown -> reply.tryFail(thrown));
             socket.closeHandler(closed -> reply.tryFail(new ClosedChannelException()));
