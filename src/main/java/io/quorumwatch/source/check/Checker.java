@@ -35,6 +35,9 @@ public final class Checker {
     /** A client's usual timeout. */
     public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /** A deadline that fires this late shows that the agent itself was paused. */
+    private static final double LATE_SECONDS = 0.25;
+
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     /** Servers log each denied request. */
@@ -183,7 +186,8 @@ public final class Checker {
         }
         Outcome before = latest == null ? null : latest.outcome();
         Outcome outcome = result.outcome();
-        if (outcome != Outcome.TIMED_OUT || !shared.overloaded().getAsBoolean()) {
+        boolean agentStalled = shared.overloaded().getAsBoolean() || seconds > TIMEOUT.toSeconds() + LATE_SECONDS;
+        if (outcome != Outcome.TIMED_OUT || !agentStalled) {
             String error = result.error() == null
                     ? null
                     : ErrorBody.shorten(result.error().replaceAll("[\\p{C}\\s]+", " "));

@@ -15,6 +15,7 @@ import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.MockApi;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -40,6 +41,22 @@ class ClientChecksVertxTest {
     private volatile boolean overloaded;
     private Checker checker;
 
+    /** The time while the clock is not running, so that no deadline fires late by accident. */
+    private volatile long nanos;
+
+    private final AgentClock clock = new AgentClock() {
+        @Override
+        public Instant wall() {
+            return Instant.now();
+        }
+
+        @Override
+        public long nanos() {
+            return running ? System.nanoTime() : nanos;
+        }
+    };
+    private volatile boolean running = true;
+
     @BeforeEach
     void start(Vertx vertx) throws Exception {
         this.vertx = vertx;
@@ -54,7 +71,7 @@ class ClientChecksVertxTest {
                 new Look("c", cluster.members().get(0), Instant.EPOCH, Instant.EPOCH, null, Page.EMPTY, false));
         CompletableFuture<Void> ended = new CompletableFuture<>();
         List<Checker> checkers = new ClusterChecks(
-                        vertx, cluster, reader, ScrapeSettings.forVersion("test"), new SystemClock(), () -> overloaded)
+                        vertx, cluster, reader, ScrapeSettings.forVersion("test"), clock, () -> overloaded)
                 .of(cluster.members().get(0), news -> ended.complete(null));
         if (checkers.isEmpty()) {
             return null;
@@ -90,13 +107,16 @@ class ClientChecksVertxTest {
         assertThat(check == null ? null : check.error()).isEqualTo(error);
     }
 
-    @Test
-    void aSilentMemberTimesOutAndItsConnectionIsClosed() throws Exception {
-        FakeMember silent = FakeMember.start(vertx, FakeAnswer.silence());
+    @ParameterizedTest
+    @CsvSource({"5, TIMED_OUT", "7,"})
+    void aSilentMemberTimesOutUnlessTheAgentWasPaused(int seconds, Outcome outcome) throws Exception {
+        running = false;
+        FakeMember silent = FakeMember.start(vertx, (socket, request) -> nanos = TimeUnit.SECONDS.toNanos(seconds));
 
-        assertThat(check("checks: {read: {path: /kv}}", "", silent.metrics().toString())
-                        .outcome())
-                .isEqualTo(Outcome.TIMED_OUT);
+        ClientCheck check =
+                check("checks: {read: {path: /kv}}", "", silent.metrics().toString());
+
+        assertThat(check == null ? null : check.outcome()).isEqualTo(outcome);
         assertThat(silent.isLeftAlone()).isTrue();
     }
 
