@@ -2,9 +2,12 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.Service.Reason;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -94,12 +97,25 @@ final class ServiceEvidence {
         }
         int lost = 0;
         for (ObservedMember member : cluster.members()) {
-            boolean down = history(member).serving().reason() == Serving.Reason.DOWN;
+            boolean down = history(member).serving().reason() == Serving.Reason.DOWN
+                    || (history(member).serving().reason() == Serving.Reason.STARTING
+                            && member.signals().isFalse(Signal.IN_GROUP));
             if (down && membership.voters().contains(member.name()) && !Objects.equals(witness.linkTo(member), true)) {
                 lost++;
             }
         }
         return membership.votes() - lost >= membership.majority();
+    }
+
+    /** How long proof may be missing. No election helps without a quorum, so that waits only as long as {@code quorum-lost} does. */
+    Duration allowance() {
+        Duration election = plan.electionAllowance();
+        Timing lost = plan.timing(Condition.QUORUM_LOST);
+        return lost != null
+                        && lost.first().compareTo(election) < 0
+                        && members().stream().filter(this::isCurrent).noneMatch(this::hasQuorum)
+                ? lost.first()
+                : election;
     }
 
     private boolean leaderMayBeUnseen() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * makes it ready again.
  *
  * @param readAt the time of the latest reading; null at first and after a jump of the clock
- * @param settlesAt until then a lack of proof means nothing, because the agent has just started or resumed
+ * @param settlesAt until then a lack of proof means nothing, because the agent has had none since it started or resumed
  */
 record ServiceHistory(Service service, @Nullable Instant readAt, Instant settlesAt) {
 
@@ -30,16 +30,15 @@ record ServiceHistory(Service service, @Nullable Instant readAt, Instant settles
         ServiceEvidence evidence = new ServiceEvidence(cluster, now);
         Proof proof = evidence.proof();
         if (proof == Proof.PROVEN) {
-            return new ServiceHistory(service.serves() && !resumed ? service : new Service(null, now), now, settled);
+            return new ServiceHistory(
+                    service.serves() && !resumed ? service : new Service(null, now), now, Instant.MIN);
         }
         boolean restarts = service.serves() || (service.ready() && (resumed || proof == Proof.HEARSAY));
         Instant since = restarts ? now : Objects.requireNonNullElse(service.since(), now);
         Reason reason;
         if (now.isBefore(settled)) {
             reason = service.ready() ? Reason.UNCONFIRMED : service.reason();
-        } else if (service.ready()
-                && now.isBefore(since.plus(plan.electionAllowance()))
-                && evidence.anyMemberServes()) {
+        } else if (service.ready() && now.isBefore(since.plus(evidence.allowance())) && evidence.anyMemberServes()) {
             reason = Reason.UNCONFIRMED;
         } else {
             reason = evidence.reason();

@@ -48,9 +48,9 @@ class PartialRecordingTest {
     @ValueSource(strings = {"^mosaik_groups", "^mosaik_groups_raft", "^mosaik", "^zipnet", "."})
     void familiesThatAreHiddenMakeNobodySick(String hidden) throws Exception {
         Replay.Sight sight = new Replay.Sight(false, Pattern.compile(hidden), false);
-        // Without the group's metrics the cluster is never seen serving, which pages but blames no member.
-        boolean unseen =
-                Pattern.compile(hidden).matcher("mosaik_groups_bonds_active").find();
+        // Either the group's metrics or finalized rounds prove service. Without both the cluster pages, but no member
+        // is blamed.
+        boolean unseen = hidden.equals(".");
         assertThat(incidents(Recording.of(HEALTHY).directory(), sight).stream()
                         .flatMap(incident -> incident.conditions().stream())
                         .map(IncidentCondition::condition))

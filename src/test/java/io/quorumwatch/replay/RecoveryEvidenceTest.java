@@ -24,7 +24,7 @@ class RecoveryEvidenceTest {
         assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("node-sealed");
     }
 
-    /** n1 is sealed from second 247 and n3 from 310. Each seal gauge expires 30 s later. */
+    /** n1 is sealed from second 247 and n3 from 310. Each seal gauge expires 30 s later. n2 leads until second 311. */
     @Test
     void anExpiredSealGaugeIsNoRecovery() {
         Replayed run = Replayed.of("findings/vault/faults");
@@ -35,7 +35,7 @@ class RecoveryEvidenceTest {
             assertThat(incident.firstCause().recovered()).isFalse();
         });
         assertThat(run.incidentAt(END).firstCause().subjects()).containsExactly("n1", "n3");
-        assertThat(run.healthBetween(325, END)).containsExactly(NOT_READY);
+        assertThat(run.healthBetween(327, END)).containsExactly(NOT_READY);
     }
 
     /** There is no Primary from second 125 to 153, while one node is down and one is loading. */

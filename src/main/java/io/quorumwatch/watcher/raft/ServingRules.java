@@ -16,6 +16,7 @@ import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -169,17 +170,19 @@ final class ServingRules implements RaftRules.Part {
             findings.reportUnknown(NO_SERVING_MEMBER, null, Followers.noLeader(now, view), Map::of);
             return;
         }
-        Instant since = Objects.requireNonNullElse(service.since(), now);
+        Instant lastToFail = Instant.MIN;
         Map<String, List<String>> failing = new TreeMap<>();
         boolean explained = service.reason() == Service.Reason.BOOTING
                 || view.count(member -> member.seen(now) && member.signals().isTrue(Signal.UNREADY)) > 0;
         for (MemberView member : service.ready() || explained ? List.<MemberView>of() : view.committee()) {
             Serving serving = view.state().serving(member.name(), now);
             if (member.seen(now) && !member.learns() && serving.fails() && !hasOwnCondition(member, serving)) {
+                lastToFail = Instants.later(lastToFail, Objects.requireNonNullElse(serving.since(), now));
                 failing.computeIfAbsent(serving.label().replace('-', '_'), key -> new ArrayList<>())
                         .add(member.name());
             }
         }
+        Instant since = Instants.earlier(lastToFail, Objects.requireNonNullElse(service.since(), now));
         findings.reportSeen(!failing.isEmpty(), NO_SERVING_MEMBER, null, since, () -> new TreeMap<>(failing));
     }
 

@@ -163,7 +163,8 @@ class EtcdOutageRulesTest {
     void aBacklogThatGrowsIsNotAStallButFailsClients() {
         etcd.run(60, (member, second) -> indexes(500 + 10 * second, 1 + 5 * second));
         assertThat(etcd.everFired())
-                .containsExactly("member-not-serving m1", "member-not-serving m2", "member-not-serving m3");
+                .containsExactly(
+                        "member-not-serving m1", "member-not-serving m2", "member-not-serving m3", "no-serving-member");
     }
 
     @Test
