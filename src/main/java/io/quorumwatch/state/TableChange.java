@@ -13,7 +13,7 @@ public record TableChange(VerdictUpdate update, VerdictTable before, VerdictTabl
         return new TableChange(update, table, table.with(update));
     }
 
-    /** What subscribers of {@link Addresses#verdict} get: the changes, and with a heartbeat every verdict of the concern. Lazy. */
+    /** What subscribers of {@code Addresses.verdict} get: the changes, and with a heartbeat every verdict of the concern. Lazy. */
     public Iterator<Verdict> published() {
         if (!update.isHeartbeat()) {
             return update.verdicts().iterator();
