@@ -3,6 +3,7 @@ package io.quorumwatch.lab.etcd;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.score.Scorer;
 import io.quorumwatch.lab.testbed.Commands;
@@ -93,7 +94,7 @@ public final class Etcd implements SystemUnderTest {
             case "wiped-member" -> Set.of("crash-loop");
             case "cluster-id-mismatch" -> Set.of("cluster-id-mismatch");
             case "snapshot-transfer" -> Set.of("snapshot-in-transfer");
-            default -> throw new IllegalArgumentException("no accepted causes for " + kind);
+            default -> Scenarios.acceptedCauses(kind);
         };
     }
 
