@@ -199,6 +199,14 @@ final class MemberProber {
             // Restart advice fails closed, so it must see the timeout.
             if (isRefresh || !timedOut(result) || !(startedOverloaded || isOverloaded() || deadlineFiredLate())) {
                 store(result);
+            } else if (latest != null
+                    && !failed(latest)
+                    && latest.connection()
+                            .at()
+                            .plus(settings.interval().multipliedBy(2))
+                            .isBefore(clock.wall())) {
+                // The timeout proves nothing, but an old success must not vouch for the member either.
+                latest = null;
             }
             scheduleNext();
             if (waiting != null) {

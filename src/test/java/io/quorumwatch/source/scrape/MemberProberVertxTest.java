@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.FakeAnswer;
+import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.MockApi;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
@@ -61,5 +64,38 @@ class MemberProberVertxTest {
 
         assertThat(usual.timeout()).isEqualTo(Duration.ofSeconds(5));
         assertThat(requestsAtEachDeadline).startsWith(0, 1, 2, 3, 4);
+    }
+
+    @Test
+    void anOverloadedAgentLetsAnOldSuccessExpire(Vertx vertx) throws Exception {
+        FakeMember member = FakeMember.start(vertx, FakeAnswer.page(""));
+        ClusterConfig cluster = TestClusters.of("kv", "etcd", Map.of(), "a");
+        MemberProber.Settings usual = MemberProber.Settings.of(
+                cluster,
+                Profiles.load().readerFor(cluster),
+                new Connector(vertx, Waiting.LIMIT, ScrapeFixture.SETTINGS),
+                vertx,
+                List::of);
+        MemberProber.Settings settings = new MemberProber.Settings(
+                usual.connector(),
+                usual.plan(),
+                usual.connectionTest(),
+                Duration.ofMillis(100),
+                Duration.ofSeconds(1),
+                usual.timers(),
+                usual.peers());
+        Target target = Target.of(member.metrics(), MemberConfig.Access.PLAIN);
+        MemberProber prober = Future.<MemberProber>future(done -> vertx.runOnContext(ignored -> done.complete(
+                        new MemberProber(settings, target, new SystemClock(), () -> {}, () -> Duration.ofSeconds(1)))))
+                .await(Waiting.SECONDS, TimeUnit.SECONDS);
+        Eventually.passes(
+                "a probe passes",
+                Waiting.LIMIT,
+                () -> assertThat(prober.latest()).isNotNull());
+
+        member.answers(FakeAnswer.silence());
+
+        Eventually.passes(
+                "it expires", Waiting.LIMIT, () -> assertThat(prober.latest()).isNull());
     }
 }
