@@ -28,10 +28,10 @@ public final class Addresses {
      *
      * <p><b>Sent by</b> the health aggregator, the only sender. <b>When</b>: each time that status, causes, an incident, or the status,
      * reason or severity of a component have changed; never merely because time has passed. Changes in quick succession share a report, and a
-     * fleet's bus gets at most one a second. A message sent here with {@code request} is answered with the present report at once; its
-     * body is ignored. <b>Order</b>: {@code generatedAt} never goes back. <b>Repetition</b>: two
+     * fleet's bus gets at most one a second. A {@code request} here is answered only by an agent that intercepts the bus; use
+     * {@link #HEALTH_REQUEST} instead. <b>Order</b>: {@code generatedAt} never goes back. <b>Repetition</b>: two
      * reports in a row may say the same status, for another reason. <b>Silence</b> means that nothing has changed, or that the agent is
-     * gone: who must know which, asks with {@code request} and takes a failed reply as {@code not_ready}.
+     * gone: who must know which, asks there and takes a failed reply as {@code not_ready}.
      */
     public static final String HEALTH = "quorumwatch.health";
 

@@ -18,7 +18,7 @@ final class ThreeMembersMeasure implements Measure {
 
     @Override
     public List<Row> rows(Effort effort) {
-        Duration warmUp = effort.pick(Duration.ofMinutes(5), Duration.ofSeconds(15));
+        Duration warmUp = effort.pick(Duration.ofSeconds(210), Duration.ofSeconds(15));
         Duration window = effort.pick(Duration.ofMinutes(1), Duration.ofSeconds(15));
         try (EtcdCluster etcd = EtcdCluster.start(MEMBERS);
                 PrometheusServer prometheus = PrometheusServer.startOn(
