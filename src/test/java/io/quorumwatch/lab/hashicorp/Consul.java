@@ -143,6 +143,11 @@ public final class Consul implements SystemUnderTest {
         public void initialize() {
             Host first = testbed.hosts().get(0);
             require(first, "PUT /v1/acl/policy", JsonObject.of("Name", "quorumwatch", "Rules", POLICY));
+            issueToken();
+        }
+
+        private void issueToken() {
+            Host first = testbed.hosts().get(0);
             Http.Response token = require(
                     first,
                     "PUT /v1/acl/token",
@@ -152,7 +157,16 @@ public final class Consul implements SystemUnderTest {
 
         @Override
         public Undo revokeAgentCredentials() {
-            return replaceToken();
+            Host first = testbed.hosts().get(0);
+            String accessor = Http.retry(
+                            "the agent's token is found",
+                            () -> Http.send(
+                                    first, HTTP_PORT, "GET /v1/acl/token/self", "", "X-Consul-Token: " + savedToken()))
+                    .json()
+                    .path("AccessorID")
+                    .asText();
+            require(first, "DELETE /v1/acl/token/" + accessor, new JsonObject());
+            return this::issueToken;
         }
 
         @Override

@@ -138,6 +138,11 @@ public final class Nomad implements SystemUnderTest {
             Host first = testbed.hosts().get(0);
             require(first, "POST /v1/acl/bootstrap", JsonObject.of("BootstrapSecret", MANAGEMENT_TOKEN));
             require(first, "POST /v1/acl/policy/quorumwatch", JsonObject.of("Name", "quorumwatch", "Rules", POLICY));
+            issueToken();
+        }
+
+        private void issueToken() {
+            Host first = testbed.hosts().get(0);
             Http.Response token = require(
                     first, "POST /v1/acl/token", JsonObject.of("Type", "client", "Policies", List.of("quorumwatch")));
             saveToken(token.json().path("SecretID").asText());
@@ -145,7 +150,16 @@ public final class Nomad implements SystemUnderTest {
 
         @Override
         public Undo revokeAgentCredentials() {
-            return replaceToken();
+            Host first = testbed.hosts().get(0);
+            String accessor = Http.retry(
+                            "the agent's token is found",
+                            () -> Http.send(
+                                    first, HTTP_PORT, "GET /v1/acl/token/self", "", "X-Nomad-Token: " + savedToken()))
+                    .json()
+                    .path("AccessorID")
+                    .asText();
+            require(first, "DELETE /v1/acl/token/" + accessor, new JsonObject());
+            return this::issueToken;
         }
 
         /** Nomad skips the Raft log if a variable keeps its value. */

@@ -3,7 +3,6 @@ package io.quorumwatch.lab.hashicorp;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
-import io.quorumwatch.lab.testbed.Undo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,11 +39,13 @@ interface Secured extends Cluster {
         }
     }
 
-    /** Gives the agent a token that the servers do not know, which is what a revoked one is. */
-    default Undo replaceToken() {
-        Commands.run("cp %1$s %1$s.valid", tokenFile());
-        saveToken("00000000-0000-4000-8000-00000000dead");
-        return () -> Commands.run("mv %1$s.valid %1$s", tokenFile());
+    /** The secret of the agent's token. */
+    default String savedToken() {
+        try {
+            return Files.readString(tokenFile());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
