@@ -81,15 +81,6 @@ record Candidate(
                 && reach.happenedAt() == null;
     }
 
-    /** Whether the evidence shows the fault at this moment, and it explains a firing condition. */
-    boolean isPresent() {
-        return (status == Status.ACTIVE || (status == Status.EARLIER && reach.inNetwork()))
-                && !reach.tentative()
-                && !isDormant()
-                && reach.happenedAt() == null
-                && !explained.isEmpty();
-    }
-
     /** Whether its fault lasts and is more than a guess or a side effect. */
     boolean needsAction(Runbook runbook) {
         CauseSpec spec = runbook.cause(id.cause());

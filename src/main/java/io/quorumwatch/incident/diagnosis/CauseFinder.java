@@ -188,7 +188,7 @@ public final class CauseFinder {
 
     private void putPresentBeforeDormant(List<Candidate> ranking, Instant now) {
         int end = ranking.size();
-        while (end > 0 && !ranking.get(end - 1).isPresent() && !history.needsAction(ranking.get(end - 1), now)) {
+        while (end > 0 && !history.needsAction(ranking.get(end - 1), now)) {
             end--;
         }
         ranking.subList(0, end).sort(Comparator.comparing(Candidate::isDormant));

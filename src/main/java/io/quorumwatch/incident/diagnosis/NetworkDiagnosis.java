@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -45,8 +46,12 @@ final class NetworkDiagnosis implements Diagnosis {
                 known && !linksOnly && file.stands(Condition.PARTITION) && !parted && (edges.size() > 1 || grows);
         // Where counts of bonds fit several shapes, what the sides do tells that there are two.
         boolean twoSides = inPart && file.stands(Condition.HISTORY_DIVERGING);
+        // Derived links outlast a lost leader, so they cannot rule out a partition.
+        boolean leaderless = !parted
+                && file.plan().catalogue().topology() == Topology.LEADER
+                && file.state().lacksLeader(now);
         Fact apart = Fact.of(
-                inPart && !twoSides ? Truth.UNKNOWN : Truth.seen(known, parted || twoSides),
+                (inPart && !twoSides) || leaderless ? Truth.UNKNOWN : Truth.seen(known, parted || twoSides),
                 () -> fragments != null
                         ? "the " + file.term("cluster") + " is split into partitions: " + fragments
                         : twoSides

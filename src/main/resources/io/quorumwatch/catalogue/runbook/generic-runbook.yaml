@@ -238,7 +238,9 @@ remedies:
     - if: [detail.reason=lagging]
       step: Check the disk (`iostat -x 1 5`) and CPU load of {member} on {host}, and its bandwidth to {leader-name}.
     - if: [detail.reason=stalled]
-      step: Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`).
+      step: >-
+        Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`), and that {leader-name} can
+        connect to its peer port.
     - if: [detail.reason=starting]
       step: "{member} has not finished starting. {log:error|warn|snapshot}."
     - if: [detail.reason=unhealthy]
