@@ -196,10 +196,11 @@ public final class Checker {
                     ? null
                     : new ClientCheck(spec.kind(), outcome, at, seconds, error == null ? null : error + hint);
         } else if (latest != null
+                && latest.passed()
                 && latest.at()
                         .plus(interval.multipliedBy(2))
                         .isBefore(shared.clock().wall())) {
-            // An old result must not vouch for the member throughout a long overload.
+            // An old pass must not vouch for the member throughout a long overload. A failure holds until a pass.
             latest = null;
         }
         boolean failed = outcome == Outcome.FAILED || outcome == Outcome.TIMED_OUT;

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,6 +41,7 @@ class ClientChecksVertxTest {
     private MockApi member;
     private volatile boolean overloaded;
     private Checker checker;
+    private final AtomicInteger results = new AtomicInteger();
 
     /** The time while the clock is not running, so that no deadline fires late by accident. */
     private volatile long nanos;
@@ -72,7 +74,10 @@ class ClientChecksVertxTest {
         CompletableFuture<Void> ended = new CompletableFuture<>();
         List<Checker> checkers = new ClusterChecks(
                         vertx, cluster, reader, ScrapeSettings.forVersion("test"), clock, () -> overloaded)
-                .of(cluster.members().get(0), news -> ended.complete(null));
+                .of(cluster.members().get(0), news -> {
+                    results.incrementAndGet();
+                    ended.complete(null);
+                });
         if (checkers.isEmpty()) {
             return null;
         }
@@ -196,6 +201,26 @@ class ClientChecksVertxTest {
                 "the result expires",
                 Waiting.LIMIT,
                 () -> assertThat(checker.latest()).isNull());
+    }
+
+    @Test
+    void anOverloadedAgentKeepsAnOldFailure() throws Exception {
+        overloaded = true;
+        FakeMember stalling = FakeMember.start(vertx, FakeAnswer.status("500 Internal Server Error", ""));
+        assertThat(check(
+                                "checks: {read: {path: /kv}}",
+                                "probe-every: 500ms,",
+                                stalling.metrics().toString())
+                        .failed())
+                .isTrue();
+
+        stalling.answers(FakeAnswer.silence());
+        // One check may already have had its response.
+        int wanted = results.get() + 2;
+
+        Eventually.passes(
+                "a check times out", Waiting.LIMIT, () -> assertThat(results).hasValueGreaterThanOrEqualTo(wanted));
+        assertThat(checker.latest().failed()).isTrue();
     }
 
     @Test
