@@ -340,6 +340,17 @@ public final class ClusterState {
         return leader != null && leader.reachable(now);
     }
 
+    /** Whether the address leads to a process of another group than those of the joined members, so that the member itself is not watched. */
+    boolean isForeign(ObservedMember member) {
+        String group = member.group();
+        return group != null
+                && member.signals().isFalse(Signal.IN_GROUP)
+                && members.stream()
+                        .anyMatch(peer -> peer.signals().isTrue(Signal.IN_GROUP)
+                                && peer.group() != null
+                                && !group.equals(peer.group()));
+    }
+
     boolean commitsWithMajority(ObservedMember leader, Instant now) {
         return leader.name().equals(proof.leader()) && majorityCommits(now);
     }

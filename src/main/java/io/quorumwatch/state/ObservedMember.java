@@ -215,6 +215,12 @@ public final class ObservedMember {
         return last != null && successes.address().isShared(last.answeredAt());
     }
 
+    @Nullable
+    String group() {
+        MemberReading last = lastSuccess();
+        return last == null ? null : last.group();
+    }
+
     /** Consecutive failures of scheduled scrapes. */
     public int failures() {
         return failures;

@@ -122,7 +122,7 @@ final class ServiceEvidence {
         return membership.size() > membership.group().size()
                 || members().stream()
                         .anyMatch(member ->
-                                !isCurrent(member) || !member.signals().has(Signal.LEADS));
+                                !isCurrent(member) || !member.signals().has(Signal.LEADS) || cluster.isForeign(member));
     }
 
     boolean lacksLeader() {
@@ -164,8 +164,9 @@ final class ServiceEvidence {
     }
 
     private boolean isUnseen(ObservedMember member) {
-        return cluster.serving(member.name(), now).reason() == Serving.Reason.UNKNOWN
-                && !history(member).showsFault();
+        return cluster.isForeign(member)
+                || (cluster.serving(member.name(), now).reason() == Serving.Reason.UNKNOWN
+                        && !history(member).showsFault());
     }
 
     private List<ObservedMember> members() {

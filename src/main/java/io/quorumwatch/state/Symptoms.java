@@ -151,6 +151,7 @@ final class Symptoms {
         return signals.isFalse(Signal.LEADS)
                 && !signals.has(Signal.HEARS_LEADER)
                 && membership.size() == membership.group().size()
+                && cluster.members().stream().noneMatch(cluster::isForeign)
                 && !othersHaveLeader();
     }
 
