@@ -131,11 +131,20 @@ final class Ensemble implements Cluster {
     }
 
     @Override
+    public void initialize() {
+        InetSocketAddress server = new InetSocketAddress(testbed.hosts().get(0).address(), CLIENT_PORT);
+        Time.require("the lab's znode exists", Duration.ofMinutes(2), () -> ZooKeeperClient.create(sockets(), server));
+    }
+
+    @Override
     public boolean write(Host member, int bytes) {
-        SocketFactory sockets = testbed.isSecure()
+        return ZooKeeperClient.set(sockets(), new InetSocketAddress(member.address(), CLIENT_PORT), new byte[bytes]);
+    }
+
+    private SocketFactory sockets() {
+        return testbed.isSecure()
                 ? testbed.certificates().clientContext().getSocketFactory()
                 : SocketFactory.getDefault();
-        return ZooKeeperClient.setRoot(sockets, new InetSocketAddress(member.address(), CLIENT_PORT), new byte[bytes]);
     }
 
     @Override

@@ -15,6 +15,11 @@ final class ZooKeeperClient {
 
     private static final int SESSION_TIMEOUT_MILLIS = 10_000;
     private static final int PASSWORD_BYTES = 16;
+    /** Not the root: once that has another child, setting its data makes ZooKeeper 3.9.4 report a digest mismatch. */
+    private static final String ZNODE = "/lab";
+
+    private static final int ALL_PERMISSIONS = 31;
+    private static final int CREATE = 1;
     private static final int SET_DATA = 5;
     private static final int RECONFIG = 16;
     private static final int NULL_STRING = -1;
@@ -26,8 +31,31 @@ final class ZooKeeperClient {
 
     private ZooKeeperClient() {}
 
-    /** Sets the data of the root znode in a new session, and returns whether the server confirmed it in time. */
-    static boolean setRoot(SocketFactory sockets, InetSocketAddress server, byte[] data) {
+    /** Creates the lab's znode for everyone, and returns whether it can be written. */
+    static boolean create(SocketFactory sockets, InetSocketAddress server) {
+        ByteBuffer request = ByteBuffer.allocate(64)
+                .putInt(1)
+                .putInt(CREATE)
+                .put(text(ZNODE))
+                .putInt(0)
+                .putInt(1)
+                .putInt(ALL_PERMISSIONS)
+                .put(text("world"))
+                .put(text("anyone"))
+                .putInt(0);
+        return execute(sockets, server, request) || set(sockets, server, new byte[0]);
+    }
+
+    private static ByteBuffer text(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(4 + bytes.length)
+                .putInt(bytes.length)
+                .put(bytes)
+                .flip();
+    }
+
+    /** Sets the data of the lab's znode in a new session, and returns whether the server confirmed it in time. */
+    static boolean set(SocketFactory sockets, InetSocketAddress server, byte[] data) {
         return execute(sockets, server, setDataRequest(data));
     }
 
@@ -80,8 +108,7 @@ final class ZooKeeperClient {
         return ByteBuffer.allocate(32 + data.length)
                 .putInt(1)
                 .putInt(SET_DATA)
-                .putInt(1)
-                .put((byte) '/')
+                .put(text(ZNODE))
                 .putInt(data.length)
                 .put(data)
                 .putInt(ANY_VERSION);
