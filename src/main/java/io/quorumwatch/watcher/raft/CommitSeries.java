@@ -36,8 +36,6 @@ final class CommitSeries {
     }
 
     void add(Instant askedAt, Instant answeredAt, double index) {
-        double last = lastIndex();
-        if (size == 0 ? index > 0 : index > last) {}
         if (size == MOST) {
             thinOut(nanos(answeredAt));
         } else if (size == asked.length) {

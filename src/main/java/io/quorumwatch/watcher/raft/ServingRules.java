@@ -170,11 +170,15 @@ final class ServingRules implements RaftRules.Part {
             findings.reportUnknown(NO_SERVING_MEMBER, null, Followers.noLeader(now, view), Map::of);
             return;
         }
+        if (service.ready()
+                || service.reason() == Service.Reason.BOOTING
+                || view.count(member -> member.seen(now) && member.signals().isTrue(Signal.UNREADY)) > 0) {
+            findings.reportFalse(NO_SERVING_MEMBER, null, Map::of);
+            return;
+        }
         Instant lastToFail = Instant.MIN;
         Map<String, List<String>> failing = new TreeMap<>();
-        boolean explained = service.reason() == Service.Reason.BOOTING
-                || view.count(member -> member.seen(now) && member.signals().isTrue(Signal.UNREADY)) > 0;
-        for (MemberView member : service.ready() || explained ? List.<MemberView>of() : view.committee()) {
+        for (MemberView member : view.committee()) {
             Serving serving = view.state().serving(member.name(), now);
             if (member.seen(now) && !member.learns() && serving.fails() && !hasOwnCondition(member, serving)) {
                 lastToFail = Instants.later(lastToFail, Objects.requireNonNullElse(serving.since(), now));
