@@ -70,7 +70,7 @@ final class SafeToRestartCommand implements Callable<Integer> {
     @Option(names = "--silence", description = "With --reserve: do not notify of this member's absence meanwhile")
     private boolean silence;
 
-    @Option(names = "--force", description = "With --release: end the reservation whoever holds it")
+    @Option(names = "--force", description = "With --release: end the reservation of any holder")
     private boolean force;
 
     @Option(

@@ -179,7 +179,7 @@ final class Symptoms {
                 && !reportsFailure();
     }
 
-    /** The latest client check that failed. A read that only ran out of time does not count while the member makes progress. */
+    /** A client check whose latest run failed. A read that only ran out of time does not count while the member makes progress. */
     @Nullable
     ClientCheck failedCheck() {
         for (ClientCheck check : member.checks()) {

@@ -73,7 +73,7 @@ public final class Checker {
     private @Nullable ClientCheck latest;
     private boolean stopped;
 
-    /** {@code onResult} is told after each run whether the result is a failure or differs from the previous one. */
+    /** {@code onResult} is called after each run with whether the result is a failure or differs from the previous one. */
     public Checker(Shared shared, CheckSpec spec, String member, Endpoint endpoint, Consumer<Boolean> onResult) {
         this.shared = shared;
         this.spec = spec;

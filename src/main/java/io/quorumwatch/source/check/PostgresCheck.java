@@ -31,7 +31,7 @@ final class PostgresCheck implements Check {
     private static final String WRITE =
             "INSERT INTO quorumwatch VALUES (1, now()) ON CONFLICT (id) DO UPDATE SET at = excluded.at";
 
-    /** Shorter than the deadline of a check, so that these timeouts can be told from it. */
+    /** Shorter than the deadline of a check, so that these timeouts are distinguishable from it. */
     private static final int TIMEOUT_MILLIS = 4000;
 
     /** The SQLSTATE classes of a login, a database, a table or a privilege that is wrong for the agent alone. */
