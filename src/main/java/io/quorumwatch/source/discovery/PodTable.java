@@ -95,7 +95,7 @@ final class PodTable {
         }
         Map<String, String> labels = new HashMap<>(Map.of("member", pod.name()));
         Optional.ofNullable(config.scheme()).ifPresent(scheme -> labels.put("__scheme__", scheme));
-        Optional.ofNullable(config.path()).ifPresent(path -> labels.put("__metrics_path__", path));
+        Optional.ofNullable(config.path()).ifPresent(path -> labels.put(TargetReader.PATH, path));
         if (!pod.annotation(ROLE).isEmpty()) {
             labels.put("role", pod.annotation(ROLE));
         }

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 final class TargetReader {
 
     private static final int LONGEST = 2_000;
+    static final String PATH = "__metrics_path__";
     static final String PARAMETER = "__param_";
     private static final Pattern ADDRESS =
             Pattern.compile("(?<host>\\[[0-9A-Fa-f:.]{2,45}]|[A-Za-z0-9._-]{1,253})(:(?<port>\\d{1,5}))?");
@@ -65,8 +66,9 @@ final class TargetReader {
         return new MemberConfig(name(metrics, labels), role(labels), metrics, access, null);
     }
 
+    /** The label holds only a path, which is escaped as in Prometheus. The profile's path is part of a URL, and may have a query. */
     private URI address(String scheme, String host, int port, Map<String, String> labels) throws UnusableException {
-        String given = labels.getOrDefault("__metrics_path__", terms.path());
+        String given = labels.getOrDefault(PATH, terms.path());
         String path = given.startsWith("/") ? given : "/" + given;
         try {
             String plain = new URI(scheme, port < 0 ? host : host + ':' + port, path, null, null).toASCIIString();
@@ -75,7 +77,7 @@ final class TargetReader {
                 throw new UnusableException(
                         DiscoveryFailure.BAD_ADDRESS, quoted(host) + " with path " + quoted(Urls.redact(path)));
             }
-            return address;
+            return labels.containsKey(PATH) ? address : UrlHost.withPath(address, path);
         } catch (URISyntaxException notAnAddress) {
             throw new UnusableException(
                     DiscoveryFailure.BAD_ADDRESS, quoted(host) + " with path " + quoted(Urls.redact(path)));
