@@ -12,12 +12,15 @@ fail() {
   exit 1
 }
 
+# The programs that the quick tests need, each with its Debian package.
+quick_programs='etcd:etcd-server etcdctl:etcd-client'
+
 # The programs that tests run against, each with Debian's package of it.
 # shellcheck disable=SC2034 # read by others
-test_programs='etcd:etcd-server etcdctl:etcd-client prometheus:prometheus promtool:prometheus logrotate:logrotate
+test_programs="$quick_programs prometheus:prometheus promtool:prometheus logrotate:logrotate
   prometheus-alertmanager:prometheus-alertmanager amtool:prometheus-alertmanager
   systemd-journal-remote:systemd-journal-remote systemd-journal-gatewayd:systemd-journal-remote
-  journalctl:systemd systemd-socket-activate:systemd shellcheck:shellcheck'
+  journalctl:systemd systemd-socket-activate:systemd shellcheck:shellcheck"
 
 # Those that come from npm, each with the package that holds the program itself for this kind of machine.
 # shellcheck disable=SC2034 # read by others
@@ -26,6 +29,10 @@ npm_programs="anvil:@foundry-rs/anvil-$(uname -s | tr 'A-Z' 'a-z')-$(uname -m | 
 # The programs that come from conda-forge, each with its package.
 # shellcheck disable=SC2034 # read by others
 conda_programs='helm:kubernetes-helm kubectl:kubernetes-client kube-apiserver:kubernetes-server'
+
+# The servers that "fetch-servers --all" adds. All but PostgreSQL are shared with the fault lab.
+# shellcheck disable=SC2034 # read by others
+server_programs='vault-lab nomad-lab consul-lab zookeeper-lab patroni-lab postgres'
 
 # The Java that runs everything: JAVA_HOME's where it is set, so that Maven and the jar agree.
 java_command() {
