@@ -8,20 +8,22 @@ import io.quorumwatch.profile.Profiles;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A fleet reports {@code config-differs} during an upgrade unless both releases fingerprint one configuration alike. A new default parameter of a profile changes it too. */
 class FleetFingerprintTest {
 
-    @Test
-    void equalsThatOfTheRelease() throws Exception {
-        assertThat(fingerprints())
-                .isEqualTo(Files.readString(Released.file("8b6ed980/fleet-fingerprints.txt"))
+    @ParameterizedTest
+    @ValueSource(strings = {"8b6ed980", "826ebd22"})
+    void equalsThatOfTheRelease(String release) throws Exception {
+        assertThat(fingerprints(release))
+                .isEqualTo(Files.readString(Released.file(release + "/fleet-fingerprints.txt"))
                         .strip());
     }
 
-    static String fingerprints() throws Exception {
-        AgentConfig config = Released.load(Released.file("8b6ed980/fleet.yaml"));
+    private static String fingerprints(String release) throws Exception {
+        AgentConfig config = Released.load(Released.file(release + "/fleet.yaml"));
         SharedConfig shared = SharedConfig.of(
                 config,
                 2,

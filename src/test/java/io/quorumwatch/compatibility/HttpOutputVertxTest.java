@@ -18,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -26,13 +27,22 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Recreates the situation of the released fixtures, and expects every JSON field and series of the release. */
 class HttpOutputVertxTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Map<String, String> FIXTURES = Map.of(
+            "/health", "health",
+            "/health/store", "health_store",
+            "/health/store/member", "health_store_member",
+            "/livez", "livez",
+            "/readyz", "readyz",
+            "/api/v1/clusters", "api_v1_clusters",
+            "/api/v1/clusters/store", "api_v1_clusters_store",
+            "/api/v1/clusters/store/safe-to-restart?member=etcd-1", "safe-to-restart",
+            "/api/v1/incidents", "api_v1_incidents",
+            "/api/v1/blind-spots", "api_v1_blind-spots");
 
     private static Vertx vertx;
     private static HttpProbe http;
@@ -59,45 +69,29 @@ class HttpOutputVertxTest {
         Waiting.await(vertx.close());
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "/health, health",
-        "/health/store, health_store",
-        "/health/store/member, health_store_member",
-        "/livez, livez",
-        "/readyz, readyz",
-        "/api/v1/clusters, api_v1_clusters",
-        "/api/v1/clusters/store, api_v1_clusters_store",
-        "/api/v1/clusters/store/safe-to-restart?member=etcd-1, safe-to-restart",
-        "/api/v1/incidents, api_v1_incidents",
-        "/api/v1/blind-spots, api_v1_blind-spots"
-    })
-    void keepsJsonFieldsAndTheirTypes(String path, String fixture) throws Exception {
-        Set<String> released = new TreeSet<>();
-        for (String directory : List.of("http/", "8b6ed980/http/")) {
-            released.addAll(fields(
-                    "",
-                    JSON.readTree(Released.file(directory + fixture + ".json").toFile())));
-        }
-
-        Eventually.passes(path + " has the released fields", Waiting.LIMIT, () -> {
-            Set<String> missing = new TreeSet<>(released);
-            // These depend on the load of the machine and on how long the static mock has been running.
-            missing.removeIf(field -> field.matches("\\.components\\.(agent|committee)/\\w+\\.(reason|details).*"));
-            missing.removeIf(field -> field.contains(".impact.members.server-1"));
-            missing.removeAll(fields("", JSON.readTree(http.get(path).body())));
-            assertThat(missing).isEmpty();
-        });
-    }
-
+    /** Some fields show only for a while, as the mocks' faults develop, so each needs to be seen once. */
     @Test
-    void keepsMetricNamesAndLabels() throws Exception {
-        String released = Files.readString(Released.file("series.txt"));
+    void keepsJsonFieldsAndMetrics() throws Exception {
+        Set<String> fields = new TreeSet<>();
+        for (var fixture : FIXTURES.entrySet()) {
+            for (String directory : List.of("http/", "8b6ed980/http/", "826ebd22/http/")) {
+                Path file = Released.file(directory + fixture.getValue() + ".json");
+                fields.addAll(fields(fixture.getKey(), JSON.readTree(file.toFile())));
+            }
+        }
+        // These depend on the load of the machine and on how long the static mock has been running.
+        fields.removeIf(field -> field.matches(".*\\.components\\.(agent|committee)/\\w+\\.(reason|details).*"));
+        fields.removeIf(field -> field.contains(".impact.members.server-1"));
+        Set<Set<String>> series = series(
+                Files.readString(Released.file("series.txt")) + Files.readString(Released.file("826ebd22/series.txt")));
 
-        Eventually.passes("/metrics has the released series", Waiting.LIMIT, () -> {
-            Set<Set<String>> missing = series(released);
-            missing.removeAll(series(http.get("/metrics").body()));
-            assertThat(missing).isEmpty();
+        Eventually.passes("every released field and series is seen", Waiting.LIMIT, () -> {
+            for (String path : FIXTURES.keySet()) {
+                fields.removeAll(fields(path, JSON.readTree(http.get(path).body())));
+            }
+            series.removeAll(series(http.get("/metrics").body()));
+            assertThat(fields).isEmpty();
+            assertThat(series).isEmpty();
         });
     }
 

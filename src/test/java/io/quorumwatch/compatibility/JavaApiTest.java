@@ -23,7 +23,7 @@ class JavaApiTest {
 
     /** Each jar has the classes that its release's manual offers, and every type in their signatures. */
     @ParameterizedTest
-    @ValueSource(strings = {"api.jar", "api-80e2604b.jar", "api-8b6ed980.jar"})
+    @ValueSource(strings = {"api.jar", "api-80e2604b.jar", "api-8b6ed980.jar", "api-826ebd22.jar"})
     void keepsEveryReleasedClassAndMember(String release, @TempDir Path directory) throws Exception {
         Options options = Options.newDefault();
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))

@@ -15,6 +15,9 @@ import java.nio.file.Path;
  * <p>{@code api.jar} holds the public types of the root, bus, config, catalogue, time, judge and profile packages,
  * {@code VertxMetrics}, and every type in their signatures. The journal, recording, series and HTTP responses come from
  * running {@code agent.yaml} against mock members, with etcd-2 down.
+ *
+ * <p>826ebd22 is 0.2.0. Its {@code keys.txt} lists only the keys that it added, and its rosters belong to the clusters in its
+ * {@code fleet.yaml}.
  */
 final class Released {
 

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** The names and keys that alerting rules, scripts, configurations and custom profiles rely on. */
@@ -34,18 +35,20 @@ class ReleasedNamesTest {
     private static final ProfileVocabulary VOCABULARY =
             new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
 
-    @Test
-    void keepsMetricsSignalsConditionsCausesAndLimits() throws IOException {
-        Set<String> missing = new TreeSet<>(Files.readAllLines(Released.file("8b6ed980/names.txt")));
+    @ParameterizedTest
+    @ValueSource(strings = {"8b6ed980", "826ebd22"})
+    void keepsMetricsSignalsConditionsCausesAndLimits(String release) throws IOException {
+        Set<String> missing = new TreeSet<>(Files.readAllLines(Released.file(release + "/names.txt")));
 
         missing.removeAll(names());
 
         assertThat(missing).isEmpty();
     }
 
-    @Test
-    void keepsDocumentedRoutesAndJsonFields() throws IOException {
-        Set<String> missing = api(Released.file("8b6ed980/openapi.yaml"));
+    @ParameterizedTest
+    @ValueSource(strings = {"8b6ed980", "826ebd22"})
+    void keepsDocumentedRoutesAndJsonFields(String release) throws IOException {
+        Set<String> missing = api(Released.file(release + "/openapi.yaml"));
         assertThat(missing).contains("/paths//health/get");
 
         missing.removeAll(api(Path.of("src/main/resources/io/quorumwatch/web/openapi.yaml")));
@@ -54,12 +57,24 @@ class ReleasedNamesTest {
     }
 
     @ParameterizedTest
-    @CsvFileSource(resources = "/released/8b6ed980/keys.txt", delimiter = '|')
+    @CsvFileSource(
+            resources = {"/released/8b6ed980/keys.txt", "/released/826ebd22/keys.txt"},
+            delimiter = '|')
     void keepsConfigurationAndProfileKeys(String file, String template, String keys) {
         assertThat(isUnknown(file, template, "no-such-key")).isTrue();
         assertThat(List.of(keys.split(" ", -1)))
                 .filteredOn(key -> isUnknown(file, template, key))
                 .isEmpty();
+    }
+
+    @Test
+    void keepsChartValues() throws IOException {
+        Set<String> missing = valuePaths("", yaml(Released.file("826ebd22/chart-values.yaml")));
+        assertThat(missing).contains(".guard.certManager.enabled");
+
+        missing.removeAll(valuePaths("", yaml(Path.of("conf/helm/quorumwatch/values.yaml"))));
+
+        assertThat(missing).isEmpty();
     }
 
     /** Whether the key is refused where the template has {@code KEY}. Errors about its value do not count. */
@@ -99,9 +114,19 @@ class ReleasedNamesTest {
         return names;
     }
 
+    private static JsonNode yaml(Path file) throws IOException {
+        return new ObjectMapper().valueToTree(new Yaml().load(Files.readString(file)));
+    }
+
+    private static Set<String> valuePaths(String path, JsonNode values) {
+        Set<String> paths = new TreeSet<>(Set.of(path));
+        values.properties().forEach(each -> paths.addAll(valuePaths(path + "." + each.getKey(), each.getValue())));
+        return paths;
+    }
+
     /** Every route with its method, and every schema property with its enumerated values. */
     private static Set<String> api(Path file) throws IOException {
-        JsonNode api = new ObjectMapper().valueToTree(new Yaml().load(Files.readString(file)));
+        JsonNode api = yaml(file);
         Set<String> names = new TreeSet<>();
         for (var path : api.path("paths").properties()) {
             path.getValue()

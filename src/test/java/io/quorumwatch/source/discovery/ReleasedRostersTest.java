@@ -1,0 +1,47 @@
+package io.quorumwatch.source.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.profile.MemberLists;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.discovery.MemberReport.Listed;
+import io.quorumwatch.testing.TestClusters;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The name of a roster's file is derived from the configuration, so it is part of the format. */
+class ReleasedRostersTest {
+
+    private static final Path RELEASE = Path.of("src/test/resources/released/826ebd22");
+
+    @ParameterizedTest
+    @CsvSource({
+        "dns, http://10.0.0.2:2379/metrics",
+        "listed, http://10.0.0.2:2379/metrics",
+        "pods, http://etcd-1.etcd.storage.svc:2379/metrics"
+    })
+    void restoresAVoterThatNoSourceReturns(String name, String voter) {
+        ClusterConfig cluster = TestClusters.load(RELEASE.resolve("fleet.yaml")).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+
+        Roster.State stored = new RosterStore(RELEASE).load(RosterStore.key(cluster));
+        Roster roster = new Roster();
+        roster.restore(stored, Objects.requireNonNull(cluster.discover()));
+        Found found = roster.resolve(cluster, MemberLists.terms(Profiles.load(), cluster), List.of());
+
+        assertThat(stored.list())
+                .extracting(Listed::name, Listed::learner)
+                .containsExactly(tuple("etcd-0", false), tuple("etcd-1", false), tuple("etcd-2", true));
+        assertThat(found.members())
+                .extracting(MemberConfig::name, MemberConfig::displayUrl)
+                .contains(tuple("etcd-1", voter));
+    }
+}
