@@ -3,6 +3,7 @@ package io.quorumwatch.generate;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.diagnosis.CauseGuide;
 import io.quorumwatch.profile.Profiles;
 import java.util.ArrayList;
@@ -207,6 +208,8 @@ public final class RunbookPage {
                 .filter(cause ->
                         cause.when().isEmpty() || rules.conditions().stream().anyMatch(cause.when()::contains))
                 .map(CauseSpec::key)
+                .filter(key -> !key.equals(Cause.LINK_ONE_WAY)
+                        || rules.plan().catalogue().has("directed-links"))
                 .toList();
     }
 
