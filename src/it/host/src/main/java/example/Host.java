@@ -15,7 +15,7 @@ public final class Host {
     private Host() {}
 
     public static void main(String[] arguments) throws Exception {
-        EmbeddedAgent.main(arguments);
+        EmbeddedAgentCheck.run();
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Vertx vertx = Vertx.vertx();
         try {
