@@ -51,8 +51,9 @@ class ArchitectureTest {
     }
 
     /** What hears and speaks on the bus, and does nothing else. */
-    private static final String SHELLS = ".*\\.(ConcernWatcher|UniverseWatcher|SelfWatcher|WatchedCluster"
-            + "|HealthAggregator|VerdictAddresses|ReportRequests|IncidentTracker|TrackedCluster|Journal|HistoryRecorder)(\\$.*)?";
+    private static final String SHELLS =
+            ".*\\.(ConcernWatcher|HeartbeatTimer|UniverseWatcher|SelfWatcher|WatchedCluster"
+                    + "|HealthAggregator|VerdictAddresses|ReportRequests|IncidentTracker|TrackedCluster|Journal|HistoryRecorder)(\\$.*)?";
 
     @Test
     void theBusKnowsNothingSoThatSubscribersNeedNothingElse() {
@@ -137,8 +138,8 @@ class ArchitectureTest {
     @Test
     void noTypeJoinsTheApiByAccident() throws IOException {
         Set<String> supported = Set.of("AgentOptions", "ClientCheck");
-        Set<String> internal =
-                Set.of("AllowedHosts", "GuardConfig", "KubernetesConfig", "MemberLists", "PeerUrls", "Pod");
+        Set<String> internal = Set.of(
+                "AllowedHosts", "GuardConfig", "KubernetesConfig", "LoopMonitor", "MemberLists", "PeerUrls", "Pod");
         try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {
             assertThat(CLASSES.stream()
                             .filter(type -> type.getPackageName()

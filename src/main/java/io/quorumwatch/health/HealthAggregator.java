@@ -13,6 +13,7 @@ import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PauseDetector;
 import io.quorumwatch.time.PollLoop;
@@ -93,7 +94,7 @@ public final class HealthAggregator extends VerticleBase {
         BusCodec.registerAll(bus);
         aliveNanos = clock.nanos();
         soon = new Alarm(Timers.of(vertx), clock, this::show);
-        new PollLoop(Timers.of(vertx), clock, REFRESH, this::show).start(REFRESH);
+        new PollLoop(Timers.of(vertx), clock, REFRESH, this::show).start(REFRESH, LoopMonitor.PERIOD);
         VerdictAddresses addresses = new VerdictAddresses(bus, intercepting);
         Future<Void> answering = Future.succeededFuture();
         if (intercepting) {

@@ -14,6 +14,7 @@ import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
@@ -93,7 +94,7 @@ public final class IncidentTracker extends VerticleBase {
     public Future<?> start() {
         BusCodec.registerAll(vertx.eventBus());
         batch = new Alarm(Timers.of(vertx), clock, this::evaluateBatch);
-        new PollLoop(Timers.of(vertx), clock, INTERVAL, this::tick).start(Duration.ZERO);
+        new PollLoop(Timers.of(vertx), clock, INTERVAL, this::tick).start(Duration.ZERO, LoopMonitor.PERIOD);
         return LocalChannel.TABLES.subscribe(vertx.eventBus(), this::accept).completion();
     }
 

@@ -1,6 +1,7 @@
 package io.quorumwatch.internal;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
 import io.netty.util.concurrent.EventExecutor;
@@ -9,12 +10,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.impl.HttpClientConnection;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.http.HttpServerRequestInternal;
 import io.vertx.core.internal.http.HttpServerRequestWrapper;
@@ -22,9 +25,13 @@ import io.vertx.core.internal.http.WebSocketInternal;
 import io.vertx.core.internal.resolver.NameResolver;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
+import io.vertx.core.spi.VertxMetricsFactory;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.BiFunction;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +47,37 @@ public final class VertxInternals {
         if (child != null) {
             context.deployment().removeChild(child);
         }
+    }
+
+    /** Creates a Vert.x instance whose worker pools come from a function of their thread factory and maximum size. */
+    public static Vertx create(
+            VertxOptions options,
+            VertxMetricsFactory metrics,
+            BiFunction<ThreadFactory, Integer, ExecutorService> pools) {
+        return VertxBootstrap.create()
+                .options(options)
+                .metricsFactory(metrics)
+                .executorServiceFactory((threads, size, maxSize) -> pools.apply(threads, maxSize))
+                .init()
+                .vertx();
+    }
+
+    /** Returns the event loop of a context. */
+    public static EventLoop eventLoop(Context context) {
+        return ((ContextInternal) context).nettyEventLoop();
+    }
+
+    /** Returns a new context on the same event loop, whose timers do not end with a verticle. */
+    public static Context withoutDeployment(Context context) {
+        return ((VertxInternal) context.owner())
+                .contextBuilder()
+                .withEventLoop(eventLoop(context))
+                .build();
+    }
+
+    /** Runs the handler on the context: immediately if this is its thread, which {@link Context#runOnContext} never does. */
+    public static <T> void emit(Context context, T event, Handler<T> handler) {
+        ((ContextInternal) context).emit(event, handler);
     }
 
     /** Returns the number of event loop threads. */

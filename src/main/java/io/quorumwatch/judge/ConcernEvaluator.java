@@ -63,6 +63,10 @@ public final class ConcernEvaluator {
         return heartbeats.takeDue(nanos);
     }
 
+    long nextHeartbeatNanos() {
+        return heartbeats.nextNanos();
+    }
+
     public void heartbeat(Instant now) {
         boolean complete = judge.takeTopicsChanged();
         send(complete ? Kind.COMPLETE : Kind.HEARTBEAT, complete ? judge.heartbeat(now) : judge.refresh(now), now);

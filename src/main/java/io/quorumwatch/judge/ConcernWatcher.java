@@ -14,15 +14,14 @@ import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PauseDetector;
-import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,20 +38,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The verticle around the rules of one concern, for all clusters. It passes states and log events from the event bus to each cluster's
- * {@link ConcernEvaluator}, and wakes it at its next deadline. Heartbeats come every 5 s, at a different time for each cluster.
+ * {@link ConcernEvaluator}, and wakes it at its next deadline. Heartbeats come every 5 s, at a different time for each cluster. Without a
+ * cluster that has a condition of this concern, it sets no timer.
  *
  * <p>In an agent it reports to the health aggregator. On its own it publishes on {@link Addresses#verdict}.
  */
 public abstract class ConcernWatcher extends VerticleBase {
 
-    /** How late a heartbeat may be. */
-    private static final Duration HEARTBEAT_STEP = Duration.ofMillis(100);
-
     /** Clusters evaluated before other work gets its turn on the event loop. */
     private static final int BATCH_SIZE = 256;
 
     private final AgentClock clock;
-    private final PauseDetector ownPause = new PauseDetector(HEARTBEAT_STEP);
     private final Function<WatchPlan, Rules> rules;
     private final Map<String, WatchedCluster> clusters = new HashMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue();
@@ -71,7 +67,8 @@ public abstract class ConcernWatcher extends VerticleBase {
     /** When the wall clock was moved last. */
     private Instant comparableFrom = Instant.MIN;
 
-    private @Nullable PollLoop heartbeat;
+    private @Nullable HeartbeatTimer heartbeats;
+    private LoopMonitor.@Nullable Subscription pauses;
     private @Nullable MessageConsumer<AgentDoubt> doubts;
 
     /**
@@ -103,9 +100,11 @@ public abstract class ConcernWatcher extends VerticleBase {
         updates = LocalChannel.UPDATES.publisher(vertx.eventBus());
         Timers timers = Timers.of(vertx);
         deadlines.start(timers, clock, this::ring);
-        heartbeat = new PollLoop(timers, clock, HEARTBEAT_STEP, tick -> beat());
-        // In step with the other watchers, so that they share one wake-up of the event loop.
-        heartbeat.start(Duration.ZERO, HEARTBEAT_STEP);
+        heartbeats = new HeartbeatTimer(
+                timers,
+                clock,
+                clusters.values(),
+                due -> evaluateInBatches(due.iterator(), ConcernEvaluator::heartbeat));
         doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, message -> doubt(message.body()));
         return change(initialPlans);
     }
@@ -113,12 +112,11 @@ public abstract class ConcernWatcher extends VerticleBase {
     @Override
     public final Future<?> stop() {
         deadlines.stop();
-        if (heartbeat != null) {
-            heartbeat.stop();
-        }
         List<Future<Void>> closing = new ArrayList<>();
         clusters.values().forEach(watched -> closing.add(watched.unregister()));
         clusters.clear();
+        updateTimers();
+        heartbeats = null;
         if (doubts != null) {
             closing.add(doubts.unregister());
         }
@@ -168,7 +166,21 @@ public abstract class ConcernWatcher extends VerticleBase {
         }
         before.keySet().forEach(name -> leaving.add(remove(name, null)));
         stood = newPlans.isEmpty() ? stood : Map.of();
+        updateTimers();
         return Future.join(leaving).mapEmpty();
+    }
+
+    private void updateTimers() {
+        if (heartbeats == null) {
+            return;
+        }
+        heartbeats.reschedule();
+        if (pauses == null && !clusters.isEmpty()) {
+            pauses = LoopMonitor.onDoubt(context, Timers.of(vertx), clock, this::loopPaused);
+        } else if (pauses != null && clusters.isEmpty()) {
+            pauses.close();
+            pauses = null;
+        }
     }
 
     private void add(WatchPlan plan) {
@@ -251,41 +263,27 @@ public abstract class ConcernWatcher extends VerticleBase {
         return !answeredAt.isBefore(comparableFrom) && answeredAt.isBefore(wall.plus(PauseDetector.JUMP));
     }
 
-    /**
-     * The wall clock's time, for this one loop may be the first that runs after a pause, before anybody has told of it: no hold may
-     * have run out in a time in which nobody looked.
-     */
+    /** The wall time, after any pause has been applied: a pending period must not run out while the agent was not running. */
     private Instant now() {
-        Instant wall = clock.wall();
-        AgentDoubt doubt = ownPause.observe(wall, clock.nanos());
-        if (doubt == null) {
-            return wall;
-        }
+        return pauses == null ? clock.wall() : pauses.now();
+    }
+
+    /** This event loop was paused or saw the clock jump. It may run before {@link Addresses#DOUBT} reports that. */
+    private void loopPaused(AgentDoubt doubt) {
         boolean startsOver = doubt.clockJumped() && doubt.lostMillis() >= PauseDetector.JUMP.toMillis();
-        comparableFrom = startsOver ? wall : comparableFrom;
+        comparableFrom = startsOver ? doubt.at() : comparableFrom;
         for (WatchedCluster watched : clusters.values()) {
             watched.judge().doubt(doubt);
             if (startsOver) {
-                watched.judge().startOver(rules.apply(watched.judge().plan()), wall);
+                watched.judge().startOver(rules.apply(watched.judge().plan()), doubt.at());
             }
         }
-        return wall;
     }
 
     /** Asks those whose time has come, then waits for the next. */
     private void ring() {
         Instant now = now();
         deadlines.drain(now, BATCH_SIZE, watched -> run(watched, ConcernEvaluator::evaluate, now));
-    }
-
-    private Future<Void> beat() {
-        long nanos = clock.nanos();
-        return evaluateInBatches(
-                clusters.values().stream()
-                        .filter(watched -> watched.evaluator().takeHeartbeat(nanos))
-                        .toList()
-                        .iterator(),
-                ConcernEvaluator::heartbeat);
     }
 
     private void doubt(AgentDoubt doubt) {

@@ -22,6 +22,11 @@ public final class HeartbeatSchedule {
         nextNanos = nanos + phase % FIRST_WITHIN_NANOS;
     }
 
+    /** The monotonic time of the next heartbeat. It only ever moves later. */
+    long nextNanos() {
+        return nextNanos;
+    }
+
     /** Returns whether new figures call for an early heartbeat, and if so postpones the next one. */
     public boolean takeEarly(long nanos) {
         if (!judge.owesFigures()) {

@@ -8,6 +8,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
@@ -99,7 +100,7 @@ public final class Notifier extends VerticleBase {
         dispatcher = started;
         started.configure(config.notification());
         loop = new PollLoop(timers, clock, Dispatcher.INTERVAL, started::tick);
-        loop.start(Duration.ZERO);
+        loop.start(Duration.ZERO, LoopMonitor.PERIOD);
         incidents = vertx.eventBus().localConsumer(Addresses.INCIDENT, message -> started.update(message.body()));
         return incidents.completion();
     }

@@ -9,10 +9,8 @@ import java.util.Arrays;
  */
 public final class LoopLag {
 
-    /** How often a probe takes a sample. */
-    static final Duration PROBE_EVERY = Duration.ofMillis(100);
-
-    private static final int SAMPLES_PER_MINUTE = (int) (Duration.ofMinutes(1).toMillis() / PROBE_EVERY.toMillis());
+    private static final int SAMPLES_PER_MINUTE =
+            (int) (Duration.ofMinutes(1).toMillis() / LoopMonitor.PERIOD.toMillis());
 
     /**
      * What the last samples say; all zero while there is none.

@@ -4,16 +4,17 @@ import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
-import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how late its event loop is, ten times a second. Deployed with as many instances as there are event loops, it sits on
+ * Records the lag that its event loop's {@link LoopMonitor} measures. Deployed with as many instances as there are event loops, it sits on
  * each of them: Vert.x deals instances out in turn.
  */
 public final class LoopLagProbe extends VerticleBase {
 
     private final AgentClock clock;
     private final LoopLag lag;
+    private LoopMonitor.@Nullable Subscription subscription;
 
     public LoopLagProbe(AgentClock clock, LoopLag lag) {
         this.clock = clock;
@@ -27,11 +28,15 @@ public final class LoopLagProbe extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        new PollLoop(Timers.of(vertx), clock, LoopLag.PROBE_EVERY, tick -> {
-                    lag.record(tick.late());
-                    return Future.succeededFuture();
-                })
-                .start(Duration.ZERO);
+        subscription = LoopMonitor.recordLag(context, Timers.of(vertx), clock, lag);
+        return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<?> stop() {
+        if (subscription != null) {
+            subscription.close();
+        }
         return Future.succeededFuture();
     }
 }

@@ -3,20 +3,15 @@ package io.quorumwatch.time;
 import io.quorumwatch.bus.AgentDoubt;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import java.time.Duration;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Feeds the {@link PauseDetector} ten times a second and tells of every doubt that arises. After a pause its timer is the most
- * overdue one of its event loop, so the doubt comes before the readings of that loop's next tick.
- */
+/** Reports the pauses and clock jumps that the {@link LoopMonitor} of its event loop detects. */
 public final class PauseWatch extends VerticleBase {
-
-    private static final Duration PERIOD = Duration.ofMillis(100);
 
     private final AgentClock clock;
     private final Consumer<AgentDoubt> tell;
-    private final PauseDetector detector;
+    private LoopMonitor.@Nullable Subscription subscription;
 
     /**
      * @param tell told of every doubt, on this verticle's event loop
@@ -24,20 +19,18 @@ public final class PauseWatch extends VerticleBase {
     public PauseWatch(AgentClock clock, Consumer<AgentDoubt> tell) {
         this.clock = clock;
         this.tell = tell;
-        this.detector = new PauseDetector(PERIOD);
     }
 
     @Override
     public Future<?> start() {
-        // In step with the watchers, so that it needs no wake-up of its own.
-        new PollLoop(Timers.of(vertx), clock, PERIOD, this::observe).start(Duration.ZERO, PERIOD);
+        subscription = LoopMonitor.onDoubt(context, Timers.of(vertx), clock, tell);
         return Future.succeededFuture();
     }
 
-    private Future<?> observe(PollLoop.Tick tick) {
-        AgentDoubt doubt = detector.observe(tick.at(), clock.nanos());
-        if (doubt != null) {
-            tell.accept(doubt);
+    @Override
+    public Future<?> stop() {
+        if (subscription != null) {
+            subscription.close();
         }
         return Future.succeededFuture();
     }

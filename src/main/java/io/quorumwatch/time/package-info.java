@@ -6,9 +6,8 @@
  * io.quorumwatch.time.Alarm} for one exact deadline. Both reach the timers of Vert.x through {@link
  * io.quorumwatch.time.Timers} only, so the same code runs in virtual time.
  *
- * <p>A watcher that was asleep must not blame others for what it has missed. {@link io.quorumwatch.time.LoopLag} measures
- * how late the event loops are, {@link io.quorumwatch.time.PauseDetector} notices that the whole process stood still or that
- * the clock of the machine was moved.
+ * <p>A watcher that was asleep must not blame others for what it has missed. One {@link io.quorumwatch.time.LoopMonitor} per
+ * event loop measures its lag, and detects pauses and jumps of the wall clock.
  *
  * <p>Promises: a loop never overlaps itself and never bursts after a stall; an alarm never rings early; nothing here keeps a
  * timer after it was stopped.

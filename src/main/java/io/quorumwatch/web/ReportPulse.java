@@ -3,6 +3,7 @@ package io.quorumwatch.web;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import java.time.Duration;
@@ -33,7 +34,7 @@ final class ReportPulse {
     }
 
     void start() {
-        loop.start(Duration.ZERO);
+        loop.start(Duration.ZERO, LoopMonitor.PERIOD);
     }
 
     void stop() {

@@ -12,6 +12,7 @@ import io.quorumwatch.source.scrape.ScrapeObserver;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.LoopLag;
 import io.quorumwatch.time.LoopLagProbe;
+import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.DeploymentOptions;
@@ -76,7 +77,7 @@ final class SelfMonitor extends VerticleBase implements ScrapeObserver {
         int loops = LoopLagProbe.loopsOf(vertx);
         LoopLag lag = new LoopLag(loops);
         loop = new PollLoop(Timers.of(vertx), clock, EVERY, () -> beat(lag));
-        loop.start(Duration.ZERO);
+        loop.start(Duration.ZERO, LoopMonitor.PERIOD);
         return vertx.deployVerticle(() -> new LoopLagProbe(clock, lag), new DeploymentOptions().setInstances(loops));
     }
 

@@ -172,6 +172,16 @@ class ConcernWatcherVertxTest {
         assertThat(last().state()).isEqualTo(VerdictState.FIRING);
     }
 
+    @Test
+    void monitorsItsEventLoopOnlyWhileItHasAClusterToEvaluate() throws Exception {
+        var monitors = vertx.sharedData().getLocalMap("quorumwatch.loop-monitors");
+        assertThat(monitors.size()).isOne();
+        Waiting.await(timer.watch(List.of()));
+        assertThat(monitors.size()).isZero();
+        Waiting.await(timer.watch(List.of(plan)));
+        assertThat(monitors.size()).isOne();
+    }
+
     private List<VerdictState> states() {
         return said.stream().map(Verdict::state).distinct().toList();
     }

@@ -4,6 +4,7 @@ import io.quorumwatch.disk.DiskTrouble;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
@@ -65,7 +66,7 @@ public final class HistoryRecorder extends VerticleBase {
                 tick -> vertx.executeBlocking(() -> save(file)).onFailure(HistoryRecorder::warn));
         loops = List.of(sampling, saving);
         return bestEffort(this::open).onSuccess(opened -> {
-            sampling.start(Duration.ZERO);
+            sampling.start(Duration.ZERO, LoopMonitor.PERIOD);
             saving.start(SAVE_INTERVAL.dividedBy(2));
         });
     }

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.disk.DiskTrouble;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
@@ -96,7 +97,7 @@ public final class Journal extends VerticleBase {
         return written.onComplete(opened -> {
             started = true;
             sayWhatIsRestored();
-            again.start(EVERY);
+            again.start(EVERY, LoopMonitor.PERIOD);
         });
     }
 

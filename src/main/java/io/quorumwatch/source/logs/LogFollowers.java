@@ -48,6 +48,7 @@ public final class LogFollowers extends VerticleBase {
     private @Nullable FileReaders files;
     private @Nullable WorkerExecutor writer;
     private @Nullable PollLoop saving;
+    private boolean polling;
 
     /**
      * Follows nothing before {@link #apply}.
@@ -71,12 +72,10 @@ public final class LogFollowers extends VerticleBase {
     public Future<?> start() {
         Timers timers = Timers.of(vertx);
         files = new FileReaders(vertx, timers, clock);
-        files.start();
         // Its own thread: cursors are saved also while log files hang.
         WorkerExecutor disk = vertx.createSharedWorkerExecutor("quorumwatch-cursors", 1);
         writer = disk;
         saving = new PollLoop(timers, clock, SAVED_EVERY, tick -> cursors.save(disk));
-        saving.start(Duration.ZERO);
         return cursors.load(disk);
     }
 
@@ -130,6 +129,12 @@ public final class LogFollowers extends VerticleBase {
                     logs.add(MemberLog.cursorKey(cluster.name(), member.name(), member.logs()));
                 }
             }
+        }
+        if (!polling && !logs.isEmpty()) {
+            // An agent without logs needs neither timer.
+            polling = true;
+            Objects.requireNonNull(files).start();
+            Objects.requireNonNull(saving).start(Duration.ZERO);
         }
         List<Future<Void>> changes = new ArrayList<>();
         deployed.values().stream()
