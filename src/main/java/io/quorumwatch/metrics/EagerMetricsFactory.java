@@ -11,9 +11,24 @@ import io.vertx.micrometer.Label;
 import io.vertx.micrometer.MetricsDomain;
 import io.vertx.micrometer.MetricsNaming;
 import io.vertx.micrometer.MicrometerMetricsFactory;
+import io.vertx.micrometer.MicrometerMetricsOptions;
+import java.util.EnumSet;
 
 /** The stock Vert.x meters, with the rarely used ones exported as 0 from the start instead of appearing on first use. */
 public record EagerMetricsFactory(MeterRegistry registry) implements VertxMetricsFactory {
+
+    /** Returns a copy of the options that enables the server, event bus and pool meters, with bounded labels only. */
+    public static VertxOptions enableMetrics(VertxOptions options) {
+        MicrometerMetricsOptions metrics = new MicrometerMetricsOptions()
+                .setEnabled(true)
+                .addDisabledMetricsCategory(MetricsDomain.HTTP_CLIENT)
+                .addDisabledMetricsCategory(MetricsDomain.NET_CLIENT)
+                .addDisabledMetricsCategory(MetricsDomain.NET_SERVER)
+                .addDisabledMetricsCategory(MetricsDomain.DATAGRAM_SOCKET)
+                .setLabels(
+                        EnumSet.of(Label.HTTP_ROUTE, Label.HTTP_CODE, Label.EB_SIDE, Label.POOL_TYPE, Label.POOL_NAME));
+        return new VertxOptions(options).setMetricsOptions(metrics);
+    }
 
     @Override
     public io.vertx.core.spi.metrics.VertxMetrics metrics(VertxOptions options) {

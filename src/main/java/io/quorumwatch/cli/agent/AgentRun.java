@@ -14,6 +14,8 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.face.web.Routes;
+import io.quorumwatch.internal.VertxInternals;
+import io.quorumwatch.metrics.EagerMetricsFactory;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Future;
@@ -77,7 +79,8 @@ public final class AgentRun {
                         .setQueryTimeout(1000)
                         .setCacheMaxTimeToLive(30)
                         .setHostsRefreshPeriod(10_000));
-        vertx = VertxMetrics.builder(options, registry).build();
+        vertx = VertxInternals.create(
+                EagerMetricsFactory.enableMetrics(options), new EagerMetricsFactory(registry), GrowingPool::new);
     }
 
     /** Only the executable does this; a host application instruments its own JVM. */

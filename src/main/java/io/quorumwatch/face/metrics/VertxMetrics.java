@@ -6,10 +6,6 @@ import io.quorumwatch.metrics.EagerMetricsFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
-import io.vertx.micrometer.Label;
-import io.vertx.micrometer.MetricsDomain;
-import io.vertx.micrometer.MicrometerMetricsOptions;
-import java.util.EnumSet;
 
 /** How Vert.x measures itself: its HTTP server, event bus and worker pools, in a registry of its own. */
 public final class VertxMetrics {
@@ -30,16 +26,8 @@ public final class VertxMetrics {
      * excludes the HTTP method and path (chosen by the caller) and the event bus address (several per cluster).
      */
     public static VertxBuilder builder(VertxOptions options, PrometheusMeterRegistry registry) {
-        MicrometerMetricsOptions metrics = new MicrometerMetricsOptions()
-                .setEnabled(true)
-                .addDisabledMetricsCategory(MetricsDomain.HTTP_CLIENT)
-                .addDisabledMetricsCategory(MetricsDomain.NET_CLIENT)
-                .addDisabledMetricsCategory(MetricsDomain.NET_SERVER)
-                .addDisabledMetricsCategory(MetricsDomain.DATAGRAM_SOCKET)
-                .setLabels(
-                        EnumSet.of(Label.HTTP_ROUTE, Label.HTTP_CODE, Label.EB_SIDE, Label.POOL_TYPE, Label.POOL_NAME));
         return Vertx.builder()
-                .with(new VertxOptions(options).setMetricsOptions(metrics))
+                .with(EagerMetricsFactory.enableMetrics(options))
                 .withMetrics(new EagerMetricsFactory(registry));
     }
 }
