@@ -57,7 +57,7 @@ class HttpOutputVertxTest {
                 .replace("profile: etcd", "profile: etcd\n    parameters: {committee-size: 2}")
                 .replace(":28101", ":" + serve("etcd-member.prom"))
                 .replace(":28103", ":" + serve("mosaik-member.prom"))
-                .replace(":28102", ":" + FreePorts.take(1).get(0));
+                .replace(":28102", ":" + FreePorts.takeStable(1).get(0));
         Files.createFile(directory.resolve("server-1.log"));
         Agent agent = new Agent(Released.load(Files.writeString(directory.resolve("agent.yaml"), yaml)), registry);
         Waiting.await(vertx.deployVerticle(agent));

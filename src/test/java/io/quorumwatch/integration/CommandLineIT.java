@@ -139,7 +139,7 @@ class CommandLineIT {
     @Test
     void stopsGracefullyWhenAsked() {
         try (AgentProcess agent =
-                AgentProcess.run(OneMember.configuration(FreePorts.take(1).get(0)))) {
+                AgentProcess.run(OneMember.configuration(FreePorts.takeStable(1).get(0)))) {
             assertThat(agent.http().get("/livez").status()).isEqualTo(200);
             // 143 is what the Java virtual machine says of every stop by SIGTERM.
             assertThat(agent.stop()).isIn(0, 143);
@@ -150,9 +150,10 @@ class CommandLineIT {
 
     @Test
     void aReloadThatIsAskedForWhileItStartsIsDoneWhenItRuns() {
-        int port = FreePorts.take(1).get(0);
+        int port = FreePorts.takeStable(1).get(0);
         String listen = "127.0.0.1:" + port;
-        String file = configuration(OneMember.configuration(FreePorts.take(1).get(0)));
+        String file =
+                configuration(OneMember.configuration(FreePorts.takeStable(1).get(0)));
         try (ChildProcess agent =
                 AgentProcess.command(files.path(), List.of("run", "--config", file, "--listen", listen))) {
             Eventually.passes("that it listens", Waiting.LIMIT, () -> {
@@ -173,7 +174,7 @@ class CommandLineIT {
     @Test
     void aBadReloadChangesNothingAndIsVisible() {
         try (AgentProcess agent =
-                AgentProcess.run(OneMember.configuration(FreePorts.take(1).get(0)))) {
+                AgentProcess.run(OneMember.configuration(FreePorts.takeStable(1).get(0)))) {
             assertThat(agent.files().write("quorumwatch.yaml", "clusters: 3\n")).exists();
             agent.process().signal("HUP");
             String reloaded = agent.process()

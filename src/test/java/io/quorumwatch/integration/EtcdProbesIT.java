@@ -29,7 +29,7 @@ class EtcdProbesIT {
     void anOpenConnectionDoesNotHideAnExpiredCertificate(@TempDir Path files) throws IOException {
         Path certificate = Files.copy(TLS.resolve("member.pem"), files.resolve("member.pem"));
         Path authorities = Files.writeString(files.resolve("ca.pem"), pem("authority") + pem("old-authority"));
-        String url = "https://127.0.0.1:" + FreePorts.take(1).get(0);
+        String url = "https://127.0.0.1:" + FreePorts.takeStable(1).get(0);
         try (EtcdCluster etcd = EtcdCluster.start(
                         1,
                         member -> List.of(
@@ -58,7 +58,7 @@ class EtcdProbesIT {
 
     @Test
     void aMetricsOnlyPortIsABlindSpotButStillRevealsAnAlarm() throws IOException {
-        String url = "http://127.0.0.1:" + FreePorts.take(1).get(0);
+        String url = "http://127.0.0.1:" + FreePorts.takeStable(1).get(0);
         try (EtcdCluster etcd = EtcdCluster.start(1, member -> List.of("--listen-metrics-urls=" + url));
                 AgentProcess agent = AgentProcess.run(configuration(url, "role: member"))) {
             WatchedEtcd watched = new WatchedEtcd(etcd, agent);
@@ -128,7 +128,7 @@ class EtcdProbesIT {
 
     @Test
     void aCertificateWithACommonNameGetsAdviceThatWorks(@TempDir Path files) throws IOException {
-        String url = "https://127.0.0.1:" + FreePorts.take(1).get(0);
+        String url = "https://127.0.0.1:" + FreePorts.takeStable(1).get(0);
         Path trusted = Files.writeString(files.resolve("ca.pem"), pem("agent") + pem("unnamed"));
         Path password = Files.writeString(files.resolve("password"), "secret");
         try (EtcdCluster etcd = EtcdCluster.start(

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the agent on a directory that is updated like a ConfigMap volume. */
 class ReloadOnChangeIT {
 
-    private final String member = "http://127.0.0.1:" + FreePorts.take(1).get(0);
+    private final String member = "http://127.0.0.1:" + FreePorts.takeStable(1).get(0);
 
     @TempDir
     private Path volume;

@@ -1,6 +1,7 @@
 package io.quorumwatch.testing;
 
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.testing.process.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
@@ -40,13 +41,11 @@ public final class FakeMember {
 
     /** A member with its own server options, for TLS or for connections that are reset when they are closed. */
     public static FakeMember start(Vertx vertx, FakeAnswer answer, NetServerOptions options) throws TimeoutException {
-        NetServer server = vertx.createNetServer(options.setHost("127.0.0.1").setPort(0));
+        NetServer server = vertx.createNetServer(
+                options.setHost("127.0.0.1").setPort(FreePorts.takeStable(1).get(0)));
         FakeMember member = new FakeMember(server, answer);
         server.connectHandler(member::connected);
-        NetServer listening = server.listen().await(Waiting.SECONDS, TimeUnit.SECONDS);
-        if (listening.actualPort() == 0) {
-            throw new IllegalStateException("no port");
-        }
+        Waiting.await(server.listen());
         return member;
     }
 

@@ -86,7 +86,7 @@ class RealJournalIT {
     @Test
     void followsAGatewayAcrossARestart() throws Exception {
         Path gatewayd = Programs.require("systemd-journal-gatewayd");
-        int port = FreePorts.take(1).get(0);
+        int port = FreePorts.takeStable(1).get(0);
         List<String> command = List.of(
                 Programs.require("systemd-socket-activate").toString(),
                 "-E",

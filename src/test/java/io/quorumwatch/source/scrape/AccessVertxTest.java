@@ -287,7 +287,7 @@ class AccessVertxTest {
     @Test
     void aStoppedProxyIsNotReportedAsAStoppedMember(Vertx vertx) throws Exception {
         FakeMember member = FakeMember.start(vertx, FakeAnswer.page(PAGE));
-        Access access = proxied(FreePorts.take(1).get(0));
+        Access access = proxied(FreePorts.takeStable(1).get(0));
 
         assertThat(lookWith(vertx, member, "http", access).failure()).isEqualTo(ScrapeFailure.UNREACHABLE);
         assertThat(lookWith(vertx, member, "https", access).failure()).isEqualTo(ScrapeFailure.UNREACHABLE);

@@ -50,7 +50,7 @@ public final class EthereumChain implements AutoCloseable {
     /** The same for a chain whose blocks are safe after one epoch and finalized after two. */
     public static EthereumChain start(long id, int epochBlocks) {
         Path program = Programs.require("anvil");
-        int port = FreePorts.take(1).get(0);
+        int port = FreePorts.takeStable(1).get(0);
         HttpProbe http = new HttpProbe(URI.create("http://127.0.0.1:" + port));
         ChildProcess process = ChildProcess.start(
                 "anvil",

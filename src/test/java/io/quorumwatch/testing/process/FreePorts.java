@@ -1,62 +1,62 @@
 package io.quorumwatch.testing.process;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
-/** Loopback ports on which nobody listens. */
+/**
+ * Loopback ports that nothing else takes, however long they stay unused. They are below the range from which the kernel assigns ports,
+ * and each is claimed against other test processes with a lock on one byte of a shared file, until this process ends.
+ */
 public final class FreePorts {
 
-    private static final int FIRST_STABLE_PORT = 20_000;
-    private static final int STABLE_PORTS = 12_000;
-    private static final AtomicInteger NEXT = new AtomicInteger(new Random().nextInt(STABLE_PORTS));
+    private static final int FIRST = 20_000;
+    private static final int LAST = 31_999;
+    private static final FileChannel CLAIMS = openClaims();
+    private static int next = FIRST;
 
     private FreePorts() {}
 
-    /** Ports below the ephemeral range, which no outgoing connection takes while their server is stopped. */
-    public static List<Integer> takeStable(int count) {
-        return Stream.generate(() -> FIRST_STABLE_PORT + NEXT.getAndIncrement() % STABLE_PORTS)
-                .limit(STABLE_PORTS)
-                .filter(FreePorts::isFree)
-                .limit(count)
-                .toList();
+    public static synchronized List<Integer> takeStable(int count) {
+        List<Integer> ports = new ArrayList<>();
+        while (ports.size() < count) {
+            if (next > LAST) {
+                throw new IllegalStateException("no free port is left from " + FIRST + " to " + LAST);
+            }
+            int port = next++;
+            if (claim(port)) {
+                ports.add(port);
+            }
+        }
+        return List.copyOf(ports);
     }
 
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
+    private static boolean claim(int port) {
+        try {
+            if (CLAIMS.tryLock(port, 1, false) == null) {
+                return false;
+            }
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+            return true;
         } catch (IOException inUse) {
             return false;
         }
     }
 
-    /**
-     * As many different ports as asked for. They are held open together and then let go, so somebody else could take one before it
-     * is used; the kernel hands out others first, which makes that unlikely.
-     */
-    public static List<Integer> take(int count) {
-        List<ServerSocket> held = new ArrayList<>();
+    /** Not in {@code java.io.tmpdir}, which differs between checkouts. */
+    private static FileChannel openClaims() {
+        String directory = System.getenv().getOrDefault("TMPDIR", "/tmp");
         try {
-            for (int i = 0; i < count; i++) {
-                held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            held.forEach(FreePorts::release);
-        }
-    }
-
-    private static void release(ServerSocket socket) {
-        try {
-            socket.close();
+            return FileChannel.open(
+                    Path.of(directory, "quorumwatch-test-ports-" + System.getProperty("user.name")), CREATE, WRITE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -31,7 +31,7 @@ final class LocalServer implements AutoCloseable {
     static LocalServer start(String name, Options options, String... headers) {
         Path program = Programs.require(name);
         WorkDirectory files = WorkDirectory.create(name);
-        URI base = URI.create("http://127.0.0.1:" + FreePorts.take(1).get(0));
+        URI base = URI.create("http://127.0.0.1:" + FreePorts.takeStable(1).get(0));
         List<String> command =
                 new ArrayList<>(List.of(program.toString(), "--web.listen-address=" + base.getAuthority()));
         command.addAll(options.in(files));
