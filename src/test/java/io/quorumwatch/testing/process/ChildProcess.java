@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A process that a test started and owns. {@link #close} ends it whatever state it is in, and so does the end of the tests' JVM.
@@ -24,6 +25,9 @@ public final class ChildProcess implements AutoCloseable {
 
     private static final int SHOWN_LINES = 30;
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+
+    /** An ignored signal is inherited, and a JVM cannot handle it: {@code nohup} ignores SIGHUP, and a background job SIGINT. */
+    private static final List<String> DEFAULT_SIGNALS = prefixIfSupported("env", "--default-signal");
 
     static {
         Runtime.getRuntime()
@@ -38,13 +42,14 @@ public final class ChildProcess implements AutoCloseable {
     private ChildProcess(String name, Process process) {
         this.name = name;
         this.process = process;
-        this.output = ProcessOutput.of(name, process.getInputStream());
+        this.output = ProcessOutput.of(name, process.getInputStream(), ProcessLog.open(name, process.pid()));
     }
 
     /** Starts the command in the directory; its output and its errors are read as one stream. */
     public static ChildProcess start(
             String name, Path directory, Map<String, String> environment, List<String> command) {
-        ProcessBuilder builder = new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(DEFAULT_SIGNALS.stream(), command.stream())
+                        .toList())
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectInput(new File("/dev/null"));
@@ -56,6 +61,15 @@ public final class ChildProcess implements AutoCloseable {
             return new ChildProcess(name, process);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + name, e);
+        }
+    }
+
+    private static List<String> prefixIfSupported(String program, String option) {
+        try {
+            Process trial = new ProcessBuilder(program, option, "true").start();
+            return trial.onExit().join().exitValue() == 0 ? List.of(program, option) : List.of();
+        } catch (IOException missing) {
+            return List.of();
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,9 +29,9 @@ final class ProcessOutput {
 
     private ProcessOutput() {}
 
-    static ProcessOutput of(String name, InputStream stream) {
+    static ProcessOutput of(String name, InputStream stream, PrintStream log) {
         ProcessOutput output = new ProcessOutput();
-        Thread reader = new Thread(() -> output.readAll(stream), "output of " + name);
+        Thread reader = new Thread(() -> output.readAll(stream, log), "output of " + name);
         reader.setDaemon(true);
         reader.start();
         return output;
@@ -76,9 +77,11 @@ final class ProcessOutput {
         }
     }
 
-    private void readAll(InputStream stream) {
-        try (BufferedReader reader = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+    private void readAll(InputStream stream, PrintStream log) {
+        try (log;
+                BufferedReader reader = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+                log.println(line);
                 add(line);
             }
         } catch (IOException | UncheckedIOException closedWithTheProcess) {
