@@ -6,9 +6,12 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.time.VirtualTime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -16,6 +19,7 @@ import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 150)
 class StartVertxTest {
 
-    /** They start in batches, which takes over a second, and longer on a busy host. The first is scraped within 200 ms. */
-    private static final int CLUSTERS = 800;
+    /** More than one batch. The next batch waits for the agent's clock, so the start cannot finish while that stands still. */
+    private static final int CLUSTERS = 40;
 
     @TempDir
     private Path directory;
@@ -46,18 +50,26 @@ class StartVertxTest {
         MessageConsumer<MemberReading> looks = vertx.eventBus()
                 .localConsumer(Addresses.reading("kv-0"), message -> firstLook.tryComplete(message.body()));
         looks.completion().await(Waiting.SECONDS, TimeUnit.SECONDS);
-        // With an HTTP server the agent waits a second before it stops, in which the start could finish.
+        // With an HTTP server, the stop would wait for the clock too.
         AgentConfig config = whole.config(clusters);
         Agent agent = new Agent(
                 new AgentConfig(
                         config.agent(), AgentConfig.HttpSettings.DISABLED, config.notification(), config.clusters()),
-                VertxMetrics.newRegistry());
+                VertxMetrics.newRegistry(),
+                Profiles.load(),
+                new VirtualTime(),
+                WebConfig.OPEN,
+                List.of());
         int before = vertx.deploymentIDs().size();
 
         Future<String> started = vertx.deployVerticle(agent);
-        Future<Void> stopped = firstLook.future().compose(look -> agent.shutDown());
+        Eventually.passes("the first cluster is scraped", Waiting.LIMIT, () -> {
+            vertx.eventBus().send(Addresses.refresh("kv-0"), null);
+            assertThat(firstLook.future().isComplete()).isTrue();
+        });
+        assertThat(started.isComplete()).isFalse();
 
-        stopped.await(Waiting.SECONDS, TimeUnit.SECONDS);
+        agent.shutDown().await(Waiting.SECONDS, TimeUnit.SECONDS);
         assertThat(started.transform(end -> Future.succeededFuture(end.failed()))
                         .await(Waiting.SECONDS, TimeUnit.SECONDS))
                 .as("the start has failed")

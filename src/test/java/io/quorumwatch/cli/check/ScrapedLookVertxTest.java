@@ -17,6 +17,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +41,7 @@ class ScrapedLookVertxTest {
     private Ended check(String cluster, String... options) throws IOException {
         Path file = Files.writeString(
                 directory.resolve("q.yaml"),
-                "agent: {id: w}\nclusters:\n  - {name: kv, profile: etcd, poll-every: 1s, scrape-timeout: 400ms, "
+                "agent: {id: w}\nclusters:\n  - {name: kv, profile: etcd, poll-every: 4s, scrape-timeout: 4s, "
                         + cluster + "}\n");
         List<String> arguments = new ArrayList<>(List.of("check", "--config", file.toString(), "--live"));
         arguments.addAll(List.of(options));
@@ -98,19 +101,24 @@ class ScrapedLookVertxTest {
 
     @Test
     void allMembersAreAskedAtTheSameTime(Vertx vertx) throws Exception {
-        StringBuilder members = new StringBuilder();
+        // No member responds until all have a request, so scrapes in turn would time out.
+        CompletableFuture<Void> allRequested = new CompletableFuture<>();
+        Set<Integer> requested = ConcurrentHashMap.newKeySet();
+        FakeAnswer metrics = FakeAnswer.page(page());
+        List<String> members = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            FakeMember mute = FakeMember.start(vertx, FakeAnswer.silence());
-            members.append(i == 0 ? "" : ", ").append(member("m" + i, mute));
+            members.add(member("m" + i, FakeMember.start(vertx, (socket, request) -> {
+                if (requested.add(socket.localAddress().port()) && requested.size() == 20) {
+                    allRequested.complete(null);
+                }
+                var unused = allRequested.thenRun(() -> metrics.write(socket, request));
+            })));
         }
-        long before = System.nanoTime();
 
-        Ended ended = check("members: [" + members + "]");
+        Ended ended = check("members: " + members);
 
-        assertThat(ended.out().lines().filter(line -> line.contains(": timeout after")))
+        assertThat(ended.out().lines().filter(line -> line.contains(": responded after")))
                 .hasSize(20);
-        // One after the other they would take 8 s.
-        assertThat(System.nanoTime() - before).isLessThan(6_000_000_000L);
     }
 
     @Test
