@@ -28,8 +28,9 @@ class AlertmanagerIT {
         try (EtcdCluster etcd = EtcdCluster.start(3);
                 AlertmanagerServer alertmanager = AlertmanagerServer.start();
                 WorkDirectory journal = WorkDirectory.create("journal")) {
-            String configuration = etcd.configuration("kv").replace("directory: none", "directory: " + journal.path())
-                    + "notify: {alertmanagers: [\"" + alertmanager.address() + "\"]}\n";
+            String configuration =
+                    etcd.quickConfiguration("kv").replace("directory: none", "directory: " + journal.path())
+                            + "notify: {alertmanagers: [\"" + alertmanager.address() + "\"]}\n";
             JsonNode before;
             try (AgentProcess agent = AgentProcess.run(configuration)) {
                 Eventually.passes(

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the agent says of a real etcd cluster: through {@code /health}, {@code /metrics} and the event bus. */
@@ -32,7 +33,7 @@ class EtcdClusterIT {
     void watchAHealthyCluster() {
         etcd = EtcdCluster.start(3);
         writer = EtcdWriter.start(etcd, 10);
-        agent = AgentProcess.run(etcd.configuration("kv"));
+        agent = AgentProcess.run(etcd.quickConfiguration("kv"));
         verdicts = BusSubscriber.of(agent.http(), "quorumwatch.verdict.kv");
         awaitReady();
     }
@@ -44,12 +45,11 @@ class EtcdClusterIT {
         }
     }
 
-    @Test
-    void staysQuietOverAHealthyClusterUnderSteadyWrites() {
+    private void assertQuietUnderSteadyWrites() {
         long before = writer.written();
         Eventually.passes(
                 "twenty seconds of writes",
-                Duration.ofSeconds(40),
+                Waiting.LIMIT.multipliedBy(2),
                 () -> assertThat(writer.written() - before).isGreaterThan(200));
 
         assertThat(agent.http().get("/health").status()).isEqualTo(200);
@@ -77,7 +77,12 @@ class EtcdClusterIT {
                 () -> assertThat(leads(etcd.awaitLeader(Waiting.LIMIT))).isTrue());
         String killed = etcd.awaitLeader(Waiting.LIMIT);
 
-        etcd.kill(etcd.indexOf(killed));
+        // This agent's next scheduled scrape is so far away that only the closed connection can show the kill.
+        try (AgentProcess slow = AgentProcess.run(etcd.configuration("kv", Duration.ofMinutes(10)))) {
+            awaitUp(slow, killed, 1);
+            etcd.kill(etcd.indexOf(killed));
+            awaitUp(slow, killed, 0);
+        }
 
         JsonNode verdict = awaitVerdict("member-down", killed, "firing");
         assertThat(verdict.path("evidence").path("failure").asText()).isEqualTo("refused");
@@ -104,7 +109,8 @@ class EtcdClusterIT {
     }
 
     @Test
-    void namesAPausedFollowerWhileWritesGoOn() {
+    void staysQuietUnderSteadyWritesAndThenNamesAPausedFollower() {
+        assertQuietUnderSteadyWrites();
         String leader = etcd.awaitLeader(Waiting.LIMIT);
         int paused = etcd.follower(etcd.indexOf(leader));
         String follower = etcd.member(paused).name();
@@ -131,6 +137,7 @@ class EtcdClusterIT {
     }
 
     @Test
+    @Tag("quick")
     void pagesWhileTheMajorityIsGoneAndRecovers() {
         etcd.kill(1);
         etcd.kill(2);
@@ -169,6 +176,14 @@ class EtcdClusterIT {
                     .as("%s", health.body())
                     .isEqualTo("ready");
             assertThat(health.status()).isEqualTo(200);
+        });
+    }
+
+    private static void awaitUp(AgentProcess agent, String member, int up) {
+        Eventually.passes(member + " is shown as " + up, Waiting.LIMIT, () -> {
+            MetricsPage page = agent.http().get("/metrics").metrics();
+            assertThat(page.value("quorumwatch_member_up", Map.of("watched", "kv", "member", member)))
+                    .isEqualTo(up);
         });
     }
 

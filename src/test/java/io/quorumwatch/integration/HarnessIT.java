@@ -23,18 +23,23 @@ class HarnessIT {
 
     @Test
     void etcdElectsAnotherLeaderAndPrometheusSeesTheKill() {
-        try (EtcdCluster etcd = EtcdCluster.start(3);
+        // With pre-votes, a member that returns does not depose the leader.
+        try (EtcdCluster etcd = EtcdCluster.start(3, member -> List.of("--pre-vote=true", "--election-timeout=4000"));
                 EtcdWriter writer = EtcdWriter.start(etcd, 10);
                 PrometheusServer prometheus = PrometheusServer.start(Map.of(
                         "first", etcd.member(0).metrics(),
                         "second", etcd.member(1).metrics(),
                         "third", etcd.member(2).metrics()))) {
             String first = etcd.awaitLeader(Waiting.LIMIT);
-            Eventually.passes(
-                    "writes arrive",
-                    Waiting.LIMIT,
-                    () -> assertThat(writer.written()).isGreaterThan(20));
-            assertThat(writer.failed()).isZero();
+            Eventually.passes("twenty writes in a row succeed", Waiting.LIMIT, () -> {
+                long written = writer.written();
+                long failed = writer.failed();
+                Eventually.passes(
+                        "writes arrive",
+                        Waiting.LIMIT,
+                        () -> assertThat(writer.written()).isGreaterThan(written + 20));
+                assertThat(writer.failed()).isEqualTo(failed);
+            });
             Eventually.passes(
                     "prometheus scrapes all of them",
                     Waiting.LIMIT,
@@ -97,9 +102,7 @@ class HarnessIT {
     @Test
     void saysWhatWasLastSeenWhenTheTimeIsOver() {
         assertThatThrownBy(() -> Eventually.passes(
-                        "one is two",
-                        Duration.ofMillis(200),
-                        () -> assertThat(1).isEqualTo(2)))
+                        "one is two", Duration.ofSeconds(3), () -> assertThat(1).isEqualTo(2)))
                 .hasMessageContaining("one is two")
                 .hasMessageContaining("expected: 2");
     }

@@ -21,7 +21,7 @@ class PrometheusIT {
     private static final String OPEN_METRICS = "application/openmetrics-text;version=1.0.0";
 
     @Test
-    void prometheusScrapesBothFormatsWithoutAnError() {
+    void prometheusScrapesBothFormatsAndPromtoolFindsNothingWrongDuringAFault() {
         try (EtcdCluster etcd = EtcdCluster.start(3);
                 AgentProcess agent = AgentProcess.run(etcd.configuration("kv"));
                 AcceptOverride text = AcceptOverride.of(page(agent), TEXT);
@@ -45,22 +45,7 @@ class PrometheusIT {
                     .as("series in each format")
                     .hasSize(3)
                     .allSatisfy(series -> assertThat(series).isGreaterThan(20));
-        }
-    }
 
-    @Test
-    void promtoolFindsNothingWrong() {
-        try (EtcdCluster etcd = EtcdCluster.start(3);
-                AgentProcess agent = AgentProcess.run(etcd.configuration("kv"))) {
-            Eventually.passes(
-                    "the members are seen",
-                    Waiting.LIMIT,
-                    () -> assertThat(agent.http()
-                                    .get("/metrics")
-                                    .metrics()
-                                    .series("quorumwatch_member_up", Map.of("watched", "kv")))
-                            .hasSize(3)
-                            .allMatch(series -> series.value() == 1));
             etcd.kill(0);
             Eventually.passes(
                     "the desk has something to say",

@@ -35,8 +35,9 @@ class TwoOutagesIT {
         try (EtcdCluster etcd = EtcdCluster.start(3);
                 AlertmanagerServer alertmanager = AlertmanagerServer.start();
                 WorkDirectory journal = WorkDirectory.create("journal")) {
-            String configuration = etcd.configuration("kv").replace("directory: none", "directory: " + journal.path())
-                    + """
+            String configuration =
+                    etcd.quickConfiguration("kv").replace("directory: none", "directory: " + journal.path())
+                            + """
                     notify:
                       alertmanagers: ["ALERTMANAGER"]
                       webhooks: ["MOCK/hook"]
@@ -44,8 +45,8 @@ class TwoOutagesIT {
                       pagerduty: [{url: "MOCK/v2/enqueue", routing-key: "KEY"}]
                       heartbeat: {url: "MOCK/ping", interval: 1s}
                     """.replace("ALERTMANAGER", alertmanager.address().toString())
-                            .replace("MOCK", mock.url(""))
-                            .replace("KEY", MockReceiver.ROUTING_KEY);
+                                    .replace("MOCK", mock.url(""))
+                                    .replace("KEY", MockReceiver.ROUTING_KEY);
             try (AgentProcess agent = AgentProcess.run(configuration)) {
                 Eventually.passes(
                         "the cluster is ready",

@@ -30,7 +30,7 @@ final class DetectionMeasure implements Measure {
         int kills = effort.pick(20, 5);
         List<Double> onPage = new ArrayList<>();
         List<Double> onBus = new ArrayList<>();
-        try (EtcdCluster etcd = EtcdCluster.start(3);
+        try (EtcdCluster etcd = EtcdCluster.start(3, member -> List.of("--election-timeout=1000"));
                 AgentProcess agent = AgentProcess.run(etcd.configuration("kv"))) {
             for (int kill = 0; kill < kills; kill++) {
                 String leader = etcd.awaitLeader(Waiting.LIMIT);

@@ -25,7 +25,8 @@ class WebUiIT {
                 Browser browser = Browser.start()) {
             int victim = etcd.follower(etcd.indexOf(etcd.awaitLeader(Waiting.LIMIT)));
             String cause = "Member stopped: " + etcd.member(victim).name();
-            String configuration = etcd.configuration("etcd.prod").replace("directory: none", "directory: " + journal);
+            String configuration =
+                    etcd.quickConfiguration("etcd.prod").replace("directory: none", "directory: " + journal);
             Path token = Files.writeString(journal.resolve("write.token"), TOKEN);
             String incident;
             try (AgentProcess agent =

@@ -43,8 +43,7 @@ public final class MonitoredEtcd implements BeforeEachCallback, AfterEachCallbac
         route: {receiver: pager, group_by: [watched], group_wait: 0s, group_interval: 1s}
         receivers: [{name: pager, webhook_configs: [{url: '%s', send_resolved: true}]}]
         """.formatted(receiver.url("/pager"))));
-        // A long election timeout keeps a busy host from causing leader changes.
-        etcd = own(EtcdCluster.start(3, member -> List.of("--election-timeout=2000")));
+        etcd = own(EtcdCluster.start(3));
         routes = etcd.members().stream()
                 .map(member -> own(new TcpProxy(member.clients().getPort())))
                 .toList();
@@ -57,6 +56,7 @@ public final class MonitoredEtcd implements BeforeEachCallback, AfterEachCallbac
           - name: kv
             profile: etcd
             poll-every: 2s
+            thresholds: %s
             members:
               - {name: etcd-1, metrics: '%s', logs: {push: {token-file: '%1$s'}}}
               - {name: etcd-2, metrics: '%s'}
@@ -65,6 +65,7 @@ public final class MonitoredEtcd implements BeforeEachCallback, AfterEachCallbac
                                 token,
                                 alertmanager.address(),
                                 receiver.url("/hook"),
+                                EtcdCluster.SHORT_PERIODS,
                                 routes.get(0).address(),
                                 routes.get(1).address(),
                                 routes.get(2).address()),

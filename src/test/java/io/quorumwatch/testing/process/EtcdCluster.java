@@ -26,6 +26,10 @@ public final class EtcdCluster implements AutoCloseable {
     /** Low enough for a test to exhaust a member's client listener. */
     public static final int MAX_OPEN_FILES = 400;
 
+    /** A cluster's {@code thresholds} for tests that need an outage and its end, but not the default periods. */
+    public static final String SHORT_PERIODS =
+            "{quorum-lost: 8s, quorum-margin: {clear-after: 5s}, bond-missing: {clear-after: 5s}}";
+
     private final Function<Member, List<String>> flags;
     private final Path program;
     private final int diskMegabytes;
@@ -228,6 +232,11 @@ public final class EtcdCluster implements AutoCloseable {
         return configuration(watched, Duration.ofSeconds(1));
     }
 
+    /** The same with {@link #SHORT_PERIODS}. */
+    public String quickConfiguration(String watched) {
+        return configuration(watched) + "    thresholds: " + SHORT_PERIODS + "\n";
+    }
+
     /** The same with looks so far apart. */
     public String configuration(String watched, Duration pollEvery) {
         return "http: {listen: \"127.0.0.1:0\"}\nagent: {id: watcher-under-test, journal-directory: none}\nclusters:\n"
@@ -280,6 +289,8 @@ public final class EtcdCluster implements AutoCloseable {
                 "--initial-advertise-peer-urls=" + member.peers(),
                 "--initial-cluster=" + all,
                 "--initial-cluster-token=quorumwatch-test",
+                // With the default of 1 s, saturated CPUs cause elections that no test asked for.
+                "--election-timeout=2000",
                 "--logger=zap"));
         if (diskMegabytes > 0) {
             String mount = "mkdir -p %1$s && mount -t tmpfs -o size=%2$dm,mode=700 none %1$s && exec \"$0\" \"$@\"";
