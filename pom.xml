@@ -55,15 +55,18 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-    <!-- Tests of one process; -DexcludedGroups= or -Dgroups= narrows them. -->
+    <!-- The quick set, by JUnit tag. The profile "all" runs every test. -->
+    <test.excluded-tags>simulation</test.excluded-tags>
+    <it.tags>quick</it.tags>
     <skipTests>${maven.test.skip}</skipTests>
     <skipITs>${skipTests}</skipITs>
     <test.java>${java.home}</test.java>
     <!-- In runs of a few minutes, the optimizing compiler costs more CPU than it saves. -->
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
-    <!-- Three test classes side by side, each in a process of its own: many wait for the network rather than compute. -->
-    <test.forks>3</test.forks>
-    <lint.skip>${maven.test.skip}</lint.skip>
+    <!-- More processes than CPUs, because many tests wait for the network or a timer. -->
+    <test.forks>4</test.forks>
+    <it.forks>5</it.forks>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencyManagement>
@@ -346,14 +349,6 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>validate</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -392,24 +387,6 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>${error-prone} -Xep:NullAway:ERROR</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>${error-prone} -Xep:NullAway:OFF</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -418,6 +395,8 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <jvm>${test.java}/bin/java</jvm>
+          <excludedGroups>${test.excluded-tags}</excludedGroups>
+          <runOrder>alphabetical</runOrder>
           <forkCount>${test.forks}</forkCount>
           <argLine>${test.options}</argLine>
           <systemPropertyVariables>
@@ -433,14 +412,16 @@
           <skipITs>${skipITs}</skipITs>
           <trimStackTrace>false</trimStackTrace>
           <jvm>${test.java}/bin/java</jvm>
-          <!-- The longest one, that of etcd, must not come last. -->
+          <groups>${it.tags}</groups>
+          <!-- The longest classes, those of etcd, must not come last. -->
           <runOrder>alphabetical</runOrder>
-          <forkCount>4</forkCount>
+          <forkCount>${it.forks}</forkCount>
           <argLine>${test.options}</argLine>
           <systemPropertyVariables>
             <!-- The test processes verify the same classes. Doing so again costs each started agent half a second. -->
             <quorumwatch.java-options>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quorumwatch.java-options>
             <quorumwatch.jar>${project.build.directory}/quorumwatch.jar</quorumwatch.jar>
+            <quorumwatch.logs>${project.build.directory}/test-logs</quorumwatch.logs>
             <quorumwatch.version>${project.version}</quorumwatch.version>
           </systemPropertyVariables>
         </configuration>
@@ -566,8 +547,8 @@
 
   <profiles>
     <profile>
-      <!-- Lint, release packages and the host project. -Dquick leaves them out. -->
-      <id>full</id>
+      <!-- The release packages. -Dquick leaves them out. -->
+      <id>packages</id>
       <activation>
         <property>
           <name>!quick</name>
@@ -575,33 +556,6 @@
       </activation>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <version>${exec-plugin.version}</version>
-            <executions>
-              <execution>
-                <id>lint</id>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${lint.skip}</skip>
-                  <executable>${java.home}/bin/java</executable>
-                  <classpathScope>test</classpathScope>
-                  <arguments>
-                    <argument>@src/lint/java.options</argument>
-                    <argument>-cp</argument>
-                    <classpath/>
-                    <argument>io.quorumwatch.lint.JavaLint</argument>
-                    <argument>${project.build.directory}/lint-classes</argument>
-                    <argument>src</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
@@ -611,24 +565,6 @@
                 <goals>
                   <goal>jar-no-fork</goal>
                 </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-                <configuration>
-                  <doclint>none</doclint>
-                  <quiet>true</quiet>
-                  <use>false</use>
-                  <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -737,6 +673,118 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Every test, the format check, Error Prone, NullAway, the Javadoc jar and the host project. -->
+      <id>all</id>
+      <properties>
+        <test.excluded-tags/>
+        <it.tags/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Classes of a quick build count as up to date, although Error Prone has not checked them. -->
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${error-prone} -Xep:NullAway:ERROR</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${error-prone} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>${exec-plugin.version}</version>
+            <executions>
+              <execution>
+                <id>lint</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>@src/lint/java.options</argument>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>io.quorumwatch.lint.JavaLint</argument>
+                    <argument>${project.build.directory}/lint-classes</argument>
+                    <argument>src</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <doclint>none</doclint>
+                  <quiet>true</quiet>
+                  <use>false</use>
+                  <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-invoker-plugin</artifactId>
@@ -759,6 +807,50 @@
                   <goals>
                     <goal>compile</goal>
                   </goals>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- -Dsecond.java=JDK repeats what can differ between JDKs: sockets, TLS, files, reflection, and formats of numbers and times. -->
+      <id>second-jdk</id>
+      <activation>
+        <property>
+          <name>second.java</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>second-jdk</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <jvm>${second.java}/bin/java</jvm>
+                  <reportNameSuffix>second-jdk</reportNameSuffix>
+                  <includes>
+                    <include>**/StartVertxTest.java</include>
+                    <include>**/StoredDataVertxTest.java</include>
+                    <include>**/Notif*VertxTest.java</include>
+                    <include>io/quorumwatch/bus/**/*Test.java</include>
+                    <include>io/quorumwatch/config/**/*Test.java</include>
+                    <include>io/quorumwatch/disk/**/*Test.java</include>
+                    <include>io/quorumwatch/log/**/*Test.java</include>
+                    <include>io/quorumwatch/metrics/**/*Test.java</include>
+                    <include>io/quorumwatch/source/exposition/**/*Test.java</include>
+                    <include>io/quorumwatch/cli/**/*VertxTest.java</include>
+                    <include>io/quorumwatch/fleet/**/*VertxTest.java</include>
+                    <include>io/quorumwatch/source/**/*VertxTest.java</include>
+                    <include>io/quorumwatch/web/**/*VertxTest.java</include>
+                  </includes>
                 </configuration>
               </execution>
             </executions>

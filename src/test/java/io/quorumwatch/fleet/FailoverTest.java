@@ -12,10 +12,12 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("simulation")
 class FailoverTest {
 
     private static SimulatedFleet withIncident(int replicas) {

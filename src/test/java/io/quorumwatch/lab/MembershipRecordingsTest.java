@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Replays the scenarios of {@link MembershipLab}, as recorded on real servers. */
 @ParameterizedClass
 @ValueSource(strings = {"etcd", "nomad"})
+@Tag("simulation")
 class MembershipRecordingsTest {
 
     /** The agent has seen the cluster serving by this second, and no scenario has begun. */

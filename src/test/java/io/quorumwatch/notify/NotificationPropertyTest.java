@@ -18,12 +18,14 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The promises of the manual's alerting page, over seeded histories. {@code -Dquorumwatch.seeds=N} runs more of them. */
+@Tag("simulation")
 class NotificationPropertyTest {
 
     private static final int SEEDS = Seeds.count(16);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What really happens to a mosaik committee comes out as the right condition: a test for each row of {@code facts/mosaik.md} 3.4, from
  * pages alone where nothing else is said. That the simulated committee takes these courses is tested in {@code io.quorumwatch.simulate}.
  */
+@Tag("simulation")
 class CommitteeCoursesTest {
 
     private static final Duration UNTIL_RUNNING = Duration.ofSeconds(60);

@@ -9,11 +9,13 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Recordings of real etcd clusters. The expected results are model-labelled. */
+@Tag("simulation")
 class EtcdNetworkCasesTest {
 
     /** Inbound packets to the peer port of m1 are dropped. Writes through it fail from second 17 to 65. */

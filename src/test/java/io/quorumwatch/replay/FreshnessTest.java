@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A stale value never proves a second leader, lag or lost history, and a real lag still shows through it. */
+@Tag("simulation")
 class FreshnessTest {
 
     private static final String STALE = StarCluster.PROFILE

@@ -11,11 +11,13 @@ import io.quorumwatch.testing.CrossChainMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the agent says of messages between chains, and of the chains themselves (facts/op-interop.md 4.3 and 4.7). */
+@Tag("simulation")
 class InteropFaultsTest {
 
     private InteropWatch watch = new InteropWatch();

@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random messages, reorgs, provider faults, downtime and kills. Set {@code INTEROP_SEEDS} for a longer run. */
+@Tag("simulation")
 class InteropPropertyTest {
 
     private final InteropWatch watch = new InteropWatch();

@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Member readiness and the impact of incidents in recordings of real clusters. Times are seconds since the first scrape. */
+@Tag("simulation")
 class MemberReadinessTest {
 
     private static final Profiles PROFILES = Profiles.load();

@@ -10,11 +10,13 @@ import java.time.Instant;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A firing condition outlasts its metric, until the metric shows recovery or its process or role is replaced. */
+@Tag("simulation")
 class MissingInputTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final Topic TOPIC = new Topic("file-descriptors-low", "m2");

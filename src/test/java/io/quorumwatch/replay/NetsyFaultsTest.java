@@ -10,11 +10,13 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import java.time.Duration;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What can go wrong with a Netsy cluster, each from its pages alone. */
+@Tag("simulation")
 class NetsyFaultsTest {
 
     private static final Duration UNTIL_RUNNING = Duration.ofSeconds(30);

@@ -10,12 +10,14 @@ import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recordings of Netsy with its real lease library, restarted by an operator. At first node-1 is the Elector and node-2 the Primary. */
+@Tag("simulation")
 class NetsyOperationsTest {
 
     private static final Map<String, Replayed> REPLAYS = new ConcurrentHashMap<>();

@@ -9,12 +9,14 @@ import io.quorumwatch.health.restart.RestartAdvice;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The conditions, causes, health and restart advice of recorded Netsy faults. Times are seconds since the first scrape. */
+@Tag("simulation")
 class NetsyRecordingsTest {
 
     private static final Map<String, Replayed> REPLAYS = new ConcurrentHashMap<>();

@@ -7,11 +7,13 @@ import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.VerdictState;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The condition, cause and fix of the faults that {@link NetsyRecordingsTest} has no recording of. node-1 is Elector, node-2 Primary. */
+@Tag("simulation")
 class NetsyRunbookTest {
 
     private final NetsyWatch watch = new NetsyWatch(3, null, Duration.ofSeconds(5));

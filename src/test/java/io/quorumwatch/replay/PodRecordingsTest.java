@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real pods, recorded by the Kubernetes lab: reads exhaust the memory limit of etcd-1 twice, and its second restart is delayed. */
+@Tag("simulation")
 class PodRecordingsTest {
 
     private static final Path RECORDING = Path.of("src/test/resources/findings/kubernetes/oom-killed");

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An earlier fault that has been repaired never outranks the present one, and does not read as active beside it. */
+@Tag("simulation")
 class PresentEvidenceTest {
 
     private static final Map<Fault, String> CAUSES = new EnumMap<>(Map.of(

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * true is ever called well. Faults, members and times are drawn at random from the seed, restarts of the agent too, so that no rule
  * can fit them.
  */
+@Tag("simulation")
 class RandomFaultsTest {
 
     private static final int SECONDS = 600;

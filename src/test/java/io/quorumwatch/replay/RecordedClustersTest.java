@@ -28,11 +28,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Recordings of real committees and etcd clusters with faults, judged from their pages alone and with the logs beside them. */
+@Tag("simulation")
 class RecordedClustersTest {
 
     private static final Path RECORDINGS = Path.of("src/test/resources/recordings");

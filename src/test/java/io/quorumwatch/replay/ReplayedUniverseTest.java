@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two clusters of one universe in one recording, whose rounds stop one after the other for good. */
+@Tag("simulation")
 class ReplayedUniverseTest {
 
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");

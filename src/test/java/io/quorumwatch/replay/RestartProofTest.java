@@ -20,9 +20,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An approved restart never stops the writes of a model cluster, whatever its settings and whatever the agent cannot see. */
+@Tag("simulation")
 class RestartProofTest {
 
     private static final String PROFILE = """

@@ -6,9 +6,11 @@ import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Restart advice on recordings. Times are seconds since the first scrape. */
+@Tag("simulation")
 class RestartRecordingsTest {
 
     @Test

@@ -12,10 +12,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Recordings of real clusters, with an agent that is restarted while something is wrong. */
+@Tag("simulation")
 class RestartedAgentTest {
 
     /** So long after the restart everything that was wrong shows again. */

@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Health and impact in recordings of faults that no rule describes, or that only the agent has. */
+@Tag("simulation")
 class ServiceRecordingsTest {
 
     @Test

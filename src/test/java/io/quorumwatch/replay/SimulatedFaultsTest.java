@@ -8,11 +8,13 @@ import io.quorumwatch.simulate.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each fault of the demonstration gives one incident, and its first cause is what was done. */
+@Tag("simulation")
 class SimulatedFaultsTest {
 
     private static final Duration UNTIL_RUNNING = Duration.ofSeconds(60);

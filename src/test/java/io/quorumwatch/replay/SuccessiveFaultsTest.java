@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A fault that is healed is not the cause of the next one, and what was found of a fault is still said when it is over. */
+@Tag("simulation")
 class SuccessiveFaultsTest {
 
     private static final Duration UNTIL_RUNNING = Duration.ofSeconds(60);

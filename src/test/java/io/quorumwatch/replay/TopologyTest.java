@@ -8,12 +8,14 @@ import io.quorumwatch.bus.VerdictState;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Quorum, isolation, readiness and restart advice without a mesh, on a model. */
+@Tag("simulation")
 class TopologyTest {
 
     private static final String WITHOUT_PEERS = StarCluster.PROFILE.replaceFirst("peers:.*\n", "");

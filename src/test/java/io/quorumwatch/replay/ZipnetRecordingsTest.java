@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The conditions, causes and fixes of recorded zipnet faults. */
+@Tag("simulation")
 class ZipnetRecordingsTest {
 
     private static final Path RECORDINGS = Path.of("src/test/resources/findings/zipnet");

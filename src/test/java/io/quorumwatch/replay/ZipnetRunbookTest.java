@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.replay.MockInstance.Progress;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cause and the fix of the runbook entries that {@link ZipnetRecordingsTest} has no recording of. */
+@Tag("simulation")
 class ZipnetRunbookTest {
 
     private final MockInstance instance = new MockInstance();

@@ -13,9 +13,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a zksync node's health check tells, and what it calls healthy that is not (facts/netsy-zksync.md A). */
+@Tag("simulation")
 class ZksyncFaultsTest {
 
     private static final Instant START = Instant.parse("2026-11-21T05:46:00Z");

@@ -18,11 +18,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recordings of ZooKeeper 3.9.4. All but {@code behind-nat} have the responses to {@code zabstate} that earlier releases requested. */
+@Tag("simulation")
 class ZooKeeperRecordingsTest {
 
     private static double at(Replayed replayed, String time) {

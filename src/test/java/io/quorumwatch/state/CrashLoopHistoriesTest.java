@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every crash and failed start counts exactly once. A planned restart counts only after three other starts within 30 minutes. */
+@Tag("simulation")
 class CrashLoopHistoriesTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");

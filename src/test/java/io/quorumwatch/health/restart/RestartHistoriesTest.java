@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeded histories of a model cluster whose operator restarts whatever is approved. There are no conditions, so the state alone must protect it. */
+@Tag("simulation")
 class RestartHistoriesTest {
 
     private static final Instant START = Instant.parse("2026-05-01T12:00:00Z");

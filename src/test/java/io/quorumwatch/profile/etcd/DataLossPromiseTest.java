@@ -13,11 +13,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No fsync, however slow, makes a data-loss condition fire, and real losses still do. */
+@Tag("simulation")
 public class DataLossPromiseTest {
 
     private static final List<String> DATA_LOSS =

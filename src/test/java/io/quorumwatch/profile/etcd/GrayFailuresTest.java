@@ -10,9 +10,11 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.replay.Replayed;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Recordings of real members that fail because of their disk, data or identity. The expected results are model-labelled. */
+@Tag("simulation")
 class GrayFailuresTest {
 
     /** The leader's fsync blocks from second 17 to 124. */

@@ -13,9 +13,11 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.judge.Scene;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the runbook says of registries, catalogue and bootstrap. */
+@Tag("simulation")
 class DiscoveryRulesTest {
 
     private final Scene scene = Scene.committee(3, Map.of("expected-clients", 12L));
