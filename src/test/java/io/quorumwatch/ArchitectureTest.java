@@ -109,7 +109,7 @@ class ArchitectureTest {
                 "config",
                 "time");
         onlyKnows("face", "metrics", "web");
-        onlyKnows("kubernetes", "client", "config", "metrics", "time", "web");
+        onlyKnows("kubernetes", "client", "config", "health", "maintenance", "metrics", "source", "time", "web");
     }
 
     @Test

@@ -256,6 +256,7 @@ public enum Condition implements ConditionSpec {
     NOTIFIER_FAILING(Concern.WATCHER, AT_ONCE, null, "notification delivery is failing", "Agent"),
     CONFIG_RELOAD_FAILED(Concern.WATCHER, AT_ONCE, null, "the configuration reload failed", "Agent"),
     MEMBER_LIMIT_EXCEEDED(Concern.WATCHER, AT_ONCE, null, "members beyond the limit are not monitored", "Agent"),
+    GUARD_BYPASSED(Concern.WATCHER, AT_ONCE, null, "the Kubernetes guard was bypassed", "Agent"),
 
     /** Evaluated from the cluster's health by its incident, so no watcher publishes verdicts on it. */
     CLUSTER_NOT_READY(Concern.WATCHER, null, seconds(60), "the {term:cluster} is not ready", "Agent");
@@ -341,8 +342,12 @@ public enum Condition implements ConditionSpec {
     @Override
     public boolean aboutTheAgent() {
         return switch (this) {
-            case WATCHER_PAUSED, JOURNAL_UNWRITABLE, NOTIFIER_FAILING, CONFIG_RELOAD_FAILED, MEMBER_LIMIT_EXCEEDED ->
-                true;
+            case WATCHER_PAUSED,
+                    JOURNAL_UNWRITABLE,
+                    NOTIFIER_FAILING,
+                    CONFIG_RELOAD_FAILED,
+                    MEMBER_LIMIT_EXCEEDED,
+                    GUARD_BYPASSED -> true;
             default -> false;
         };
     }

@@ -233,6 +233,9 @@ public final class Explanation {
             case MEMBER_LIMIT_EXCEEDED ->
                 "More members are configured or discovered than agent.max-members allows. /health/agent/members "
                         + "names the affected clusters. Raise the limit and reload, or move clusters to another agent.";
+            case GUARD_BYPASSED ->
+                "In the last ten minutes, a serving pod was deleted without a review, or the webhook was called with a wrong token. "
+                        + "/health/agent/guard says which. The guard may not be protecting the cluster.";
             case CONFIG_RELOAD_FAILED ->
                 "The new configuration is invalid, so the previous one is still in use. Run quorumwatch "
                         + "check to see the file and line.";

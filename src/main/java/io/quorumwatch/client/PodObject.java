@@ -70,6 +70,10 @@ public record PodObject(JsonNode json, String port) {
                         .asText();
     }
 
+    public boolean hasEnded() {
+        return json.at("/status/phase").asText().matches("Failed|Succeeded");
+    }
+
     public Pod status() {
         JsonNode status = json.path("status");
         String name = json.at("/spec/containers")
@@ -114,8 +118,8 @@ public record PodObject(JsonNode json, String port) {
         }
         // The address of a pod that has ended may already be another pod's.
         String address = status.path("podIP").asText();
-        boolean hasAddress = !status.path("phase").asText().matches("Failed|Succeeded")
-                && (NetUtil.isValidIpV4Address(address) || NetUtil.isValidIpV6Address(address));
+        boolean hasAddress =
+                !hasEnded() && (NetUtil.isValidIpV4Address(address) || NetUtil.isValidIpV6Address(address));
         return new Pod(
                 json.at("/metadata/namespace").asText(),
                 uid(),
@@ -137,7 +141,8 @@ public record PodObject(JsonNode json, String port) {
         return nodes.findFirst().orElse(MissingNode.getInstance());
     }
 
-    private static @Nullable Instant time(JsonNode text) {
+    /** Null for a missing or invalid timestamp. */
+    public static @Nullable Instant time(JsonNode text) {
         try {
             return Instant.parse(text.asText());
         } catch (DateTimeParseException missing) {

@@ -5,15 +5,37 @@ import java.util.List;
 /**
  * The guard's response to a {@link Removal}.
  *
- * @param cluster empty if the pod was not attributed to one
  * @param reason the reason of the restart advice, or the guard's own
  * @param messages why it is refused, or the warnings that go with an approval
  */
-record Decision(String cluster, boolean allowed, String reason, List<String> messages) {
+record Decision(Kind kind, String reason, List<String> messages) {
 
-    static final Decision NOT_GUARDED = allow("", "not-guarded");
+    static final Decision NOT_GUARDED = atOnce("not-guarded");
 
-    static Decision allow(String cluster, String reason) {
-        return new Decision(cluster, true, reason, List.of());
+    enum Kind {
+        REFUSED,
+        /** Allowed, whatever else is being removed. */
+        AT_ONCE,
+        /** Allowed with a reservation. The member's absence is still notified. */
+        IN_TURN,
+        /** Allowed with a reservation that silences the member. */
+        PLANNED
+    }
+
+    static Decision atOnce(String reason) {
+        return new Decision(Kind.AT_ONCE, reason, List.of());
+    }
+
+    static Decision refuse(String reason, String message) {
+        return new Decision(Kind.REFUSED, reason, List.of(message));
+    }
+
+    /** The refusal for a failure of the guard itself. */
+    static Decision unsure(String error) {
+        return refuse("unavailable", "The guard cannot decide: " + error + ".");
+    }
+
+    boolean allowed() {
+        return kind != Kind.REFUSED;
     }
 }

@@ -1,86 +1,178 @@
 package io.quorumwatch.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quorumwatch.client.PodObject;
-import io.quorumwatch.config.Pod;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
+import static io.quorumwatch.health.restart.Contribution.Kind.ABSENT;
+import static io.quorumwatch.health.restart.Contribution.Kind.SERVES;
+import static io.quorumwatch.health.restart.Contribution.Kind.UNKNOWN;
+import static io.quorumwatch.health.restart.Contribution.Kind.VOTES;
+import static io.quorumwatch.health.restart.Contribution.Kind.WAITS;
+
+import io.quorumwatch.health.restart.Contribution;
+import io.quorumwatch.health.restart.Reservation;
+import io.quorumwatch.health.restart.RestartFacts;
+import io.quorumwatch.kubernetes.Decision.Kind;
+import io.quorumwatch.kubernetes.PodState.Phase;
+import io.quorumwatch.kubernetes.Situation.Member;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
-/** The guard's decisions. The promise: a pod is refused only if it runs, its workload goes on, and restart advice refuses it. Pure. */
+/**
+ * Decides whether removing a pod reduces what serves. Pure. {@code GuardPromisesTest} checks its promises on a model:
+ *
+ * <ul>
+ *   <li><b>No outage.</b> An approval never takes the voters that work and stay below a majority.
+ *   <li><b>No trap.</b> Otherwise a pod that has ended may go at once, and those that have long served nobody one at a time, survivors last.
+ *   <li><b>Unsure is not yes.</b> Only an agent that stays blind falls back to the pods' readiness.
+ * </ul>
+ */
 final class GuardRules {
 
-    static final String OVERRIDE = "quorumwatch.io/allow-deletion";
+    static final String HOLDER = "kubernetes-guard";
 
-    /** They delete a pod only after its namespace or owner, of whatever kind. */
-    private static final Set<String> COLLECTORS = Set.of(
-            "system:serviceaccount:kube-system:namespace-controller",
-            "system:serviceaccount:kube-system:generic-garbage-collector");
+    private final Situation situation;
+    private final RestartFacts advice;
 
-    private GuardRules() {}
-
-    /** Why the pod may go without advice. */
-    static Optional<String> exemption(Removal removal, PodObject pod) {
-        if (pod.annotation(OVERRIDE).equals("true")) {
-            return Optional.of("override");
-        }
-        if (isBeingDeleted(pod.json()) || pod.status().state() != Pod.State.RUNNING) {
-            return Optional.of("not-running");
-        }
-        return Optional.of("workload-ending").filter(reason -> COLLECTORS.contains(removal.user()));
+    GuardRules(Situation situation) {
+        this.situation = situation;
+        advice = situation.advice();
     }
 
-    static boolean isBeingDeleted(JsonNode object) {
-        return object.path("metadata").hasNonNull("deletionTimestamp");
+    /** The first rule that applies decides. The node is lost if it is deleted or out of service. */
+    Decision decide(Member pod, boolean nodeLost) {
+        if (pod.phase() == Phase.ENDED || (!pod.responds() && pod.phase() == Phase.NOT_RUNNING)) {
+            return Decision.atOnce("not-running");
+        }
+        if (!pod.responds() && nodeLost) {
+            return Decision.atOnce("node-lost");
+        }
+        boolean advised = advice.safe() && !situation.isBlind();
+        if (advised && advice.provesDown() && !isNeeded(pod)) {
+            return Decision.atOnce(advice.reason());
+        }
+        return checkTurn(pod)
+                .or(() -> checkMajority(pod))
+                .orElseGet(() -> advised
+                        ? new Decision(
+                                pod.kind() == SERVES ? Kind.PLANNED : Kind.IN_TURN, advice.reason(), advice.warnings())
+                        : despiteAdvice(pod));
     }
 
-    /** Whether the pod's StatefulSet is gone, being deleted or scaled to zero. */
-    static boolean endsWith(PodObject pod, JsonNode statefulSet) {
-        return !statefulSet.at("/metadata/uid").equals(pod.owner().path("uid"))
-                || isBeingDeleted(statefulSet)
-                || statefulSet.at("/spec/replicas").asInt(1) == 0;
+    /** The other pod that the operator should remove first, if there is one with a fault of its own that may go now. */
+    Optional<Member> mayGoInstead(Member refused) {
+        return others(
+                        refused,
+                        other -> other.hasOwnFault()
+                                && switch (other.phase()) {
+                                    case ENDED -> true;
+                                    case NOT_RUNNING -> !other.responds();
+                                    case RUNNING ->
+                                        despiteAdvice(other).allowed()
+                                                && !isNeeded(other)
+                                                && checkTurn(other).isEmpty();
+                                    case TERMINATING, OVERDUE, MISSING -> false;
+                                })
+                .stream()
+                .findFirst();
     }
 
-    /** Whether the StatefulSet will not replace the pod. */
-    static boolean isScaledAway(PodObject pod, JsonNode statefulSet) {
-        String digits = pod.name().substring(pod.name().lastIndexOf('-') + 1);
-        long index = digits.matches("\\d{1,10}")
-                ? Long.parseLong(digits)
-                        - statefulSet.at("/spec/ordinals/start").asLong()
-                : 0;
-        return index < 0 || index >= statefulSet.at("/spec/replicas").asInt(1);
+    static Decision reservedBy(Reservation held) {
+        return Decision.refuse("reserved", held.describe());
     }
 
-    /**
-     * Turns the response of the restart advice API into a decision.
-     *
-     * @param broken the other members that fail by a fault of their own
-     */
-    static Decision decide(
-            String cluster, Removal removal, JsonObject advice, boolean scaledAway, List<String> broken) {
-        String reason = advice.getString("reason");
-        if (advice.getBoolean("safe")) {
-            List<String> warnings = advice.getJsonArray("warnings", JsonArray.of()).stream()
-                    .map(String::valueOf)
-                    .toList();
-            return new Decision(cluster, true, reason, warnings);
+    /** Pods go one at a time. The guard's own reservation yields after a minute, unless a pod that may serve would follow a broken one. */
+    private Optional<Decision> checkTurn(Member pod) {
+        Predicate<Reservation> yields = held -> held.holder().equals(HOLDER)
+                && !situation.now().isBefore(held.from().plusSeconds(Situation.LASTING_SECONDS))
+                && (!mayServe(pod)
+                        || situation
+                                .member(held.member())
+                                .filter(reserved -> reserved.kind() == SERVES)
+                                .isPresent());
+        return situation
+                .reservation()
+                .filter(held -> !held.member().equals(pod.name()) && !yields.test(held))
+                .map(GuardRules::reservedBy)
+                .or(() -> others(pod, other -> other.phase() == Phase.TERMINATING).stream()
+                        .findFirst()
+                        .map(other -> Decision.refuse(
+                                "terminating", other.name() + " is terminating. Retry when it has stopped.")));
+    }
+
+    private Optional<Decision> checkMajority(Member pod) {
+        return isNeeded(pod)
+                ? Optional.of(Decision.refuse(
+                        "majority-at-risk",
+                        "Voters that are known to work and stay without it: " + staying(pod) + ". A majority is "
+                                + advice.majority() + "."))
+                : Optional.empty();
+    }
+
+    /** Whether a working majority may depend on this member's vote. */
+    private boolean isNeeded(Member pod) {
+        if (!pod.voter() || !works() || staying(pod) >= advice.majority()) {
+            return false;
         }
-        List<String> text = new ArrayList<>(List.of(
-                "Removing " + removal.name() + " is not safe for " + cluster + " now (" + reason + ").",
-                advice.getString("message")));
-        // With several, the order is a matter of recovery, which the incident's next step describes.
-        if (broken.size() == 1 && !reason.equals("reserved")) {
-            text.add(broken.get(0) + " does not serve. Repair it, or delete it first: kubectl delete pod -n "
-                    + removal.namespace() + " " + broken.get(0) + ".");
+        // If the cluster works although too few members are present, one that seems absent is not.
+        return pod.kind() != ABSENT
+                || others(pod, other -> other.voter() && other.kind() != ABSENT).size() < advice.majority();
+    }
+
+    private boolean works() {
+        return anyVoter(SERVES) || anyVoter(VOTES);
+    }
+
+    /** If all members fail our checks while they replicate, the checks may be at fault, and the votes are still worth protecting. */
+    private int staying(Member pod) {
+        Contribution.Kind reliable = anyVoter(SERVES) ? SERVES : VOTES;
+        return others(pod, other -> other.voter() && other.kind() == reliable && other.phase() == Phase.RUNNING)
+                .size();
+    }
+
+    /** For a pod whose vote is not needed, but which restart advice does not approve. */
+    private Decision despiteAdvice(Member pod) {
+        if (situation.isBlind() && !pod.responds()) {
+            return situation.members().stream()
+                                    .allMatch(each -> each.kind() != UNKNOWN || each.phase() != Phase.RUNNING)
+                            && pod.kind() != UNKNOWN
+                    ? new Decision(
+                            Kind.IN_TURN,
+                            "blind",
+                            List.of("The agent cannot see the cluster, so it decided from the readiness of the pods."))
+                    : Decision.refuse(
+                            "unavailable",
+                            "The agent cannot see the cluster. After a minute it decides from the readiness of the pods.");
         }
-        if (scaledAway) {
-            text.add("To scale down, first remove each member from the cluster.");
+        if (mayServe(pod) || (pod.responds() && advice.specific() && works())) {
+            return Decision.refuse(advice.reason(), advice.explanation());
         }
-        text.add("To override: kubectl annotate pod -n " + removal.namespace() + " " + removal.name() + " " + OVERRIDE
-                + "=true");
-        return new Decision(cluster, false, reason, List.of(String.join(" ", text)));
+        if (!pod.isLasting()) {
+            return Decision.refuse("recently-failed", "It may go once it has served nobody for a minute.");
+        }
+        if (pod.kind() != WAITS) {
+            return new Decision(Kind.IN_TURN, "serves-nobody", List.of());
+        }
+        String lastCopy = "It has survived the loss of quorum, so its data may be the last copy.";
+        List<Member> faulty =
+                others(pod, other -> other.voter() && other.hasOwnFault() && other.phase() != Phase.MISSING);
+        return faulty.isEmpty()
+                ? new Decision(Kind.IN_TURN, "serves-nobody", List.of(lastCopy))
+                : Decision.refuse(
+                        "survivor",
+                        lastCopy + " Restore " + faulty.get(0).name()
+                                + " first, or back the data up before you override.");
+    }
+
+    private static boolean mayServe(Member pod) {
+        return pod.kind() == SERVES || pod.kind() == UNKNOWN;
+    }
+
+    private boolean anyVoter(Contribution.Kind kind) {
+        return situation.members().stream().anyMatch(each -> each.voter() && each.kind() == kind);
+    }
+
+    private List<Member> others(Member pod, Predicate<Member> filter) {
+        return situation.members().stream()
+                .filter(other -> !other.name().equals(pod.name()) && filter.test(other))
+                .toList();
     }
 }

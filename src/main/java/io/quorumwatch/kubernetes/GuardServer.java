@@ -6,6 +6,7 @@ import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.GuardConfig;
 import io.quorumwatch.metrics.GuardCollector;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.Timers;
 import io.quorumwatch.web.BearerToken;
@@ -21,40 +22,54 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves AdmissionReviews at {@code POST /admit/TOKEN}, on a port of its own. A request that cannot be decided gets status 503, so that
- * the webhook's {@code failurePolicy} applies, as it does when the agent is down.
+ * Serves AdmissionReviews at {@code POST /admit/TOKEN}, on a port of its own. A review that cannot be decided is refused, because an
+ * error would leave it to the webhook's {@code failurePolicy}, which may allow it.
  */
 public final class GuardServer extends VerticleBase {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BODY_BYTES = 3 << 20;
     private static final int MAX_IN_FLIGHT = 32;
-    private static final Decision BUSY =
-            new Decision("", false, "busy", List.of("The guard has too many requests. Retry."));
+    private static final Outcome BUSY = new Outcome("", Decision.refuse("busy", "The guard has too many requests."));
+
+    /** How long a bypass stays reported, so that every receiver gets it. */
+    private static final Duration BYPASS_REPORTED = Duration.ofMinutes(10);
+
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Logger logger = LoggerFactory.getLogger(GuardServer.class);
 
     private final Function<Vertx, RestartAdvisor> advisors;
     private final GuardCollector decisions;
+    private final Consumer<@Nullable String> bypasses;
     private final AgentClock clock;
     private final Map<String, PodGuard> guards = new TreeMap<>();
     private GuardConfig config;
     private @Nullable HttpServer server;
+    private @Nullable Alarm bypassEnds;
     private int inFlight;
 
+    /** The decision of the guard of one cluster. The cluster is empty if the pod was not attributed to one. */
+    private record Outcome(String cluster, Decision decision) {}
+
+    /** The consumer gets a description when the guard was bypassed, and null when that has not happened for a while. */
     public GuardServer(
-            GuardConfig config, Function<Vertx, RestartAdvisor> advisors, GuardCollector decisions, AgentClock clock) {
+            GuardConfig config,
+            Function<Vertx, RestartAdvisor> advisors,
+            GuardCollector decisions,
+            Consumer<@Nullable String> bypasses,
+            AgentClock clock) {
+        this.bypasses = bypasses;
         this.config = config;
         this.advisors = advisors;
         this.decisions = decisions;
@@ -63,6 +78,7 @@ public final class GuardServer extends VerticleBase {
 
     @Override
     public Future<?> start() {
+        bypassEnds = new Alarm(Timers.of(vertx), clock, () -> bypasses.accept(null));
         guard(config);
         Router router = Router.router(vertx);
         router.post("/admit/:token").handler(this::authorize);
@@ -101,11 +117,26 @@ public final class GuardServer extends VerticleBase {
         });
         if (next != null) {
             config = next;
-            next.clusters()
-                    .forEach((name, pods) -> guards.computeIfAbsent(
-                            name,
-                            unused -> new PodGuard(vertx, name, pods, advisors.apply(vertx), Timers.of(vertx), clock)));
+            next.clusters().forEach((name, pods) -> {
+                if (!guards.containsKey(name)) {
+                    PodGuard guard = new PodGuard(vertx, name, pods, advisors.apply(vertx), this::unreviewed, clock);
+                    guards.put(name, guard);
+                    guard.start();
+                }
+            });
         }
+    }
+
+    private void unreviewed(String deletion) {
+        if (!config.warnOnly()) {
+            bypassed("unreviewed", deletion);
+        }
+    }
+
+    private void bypassed(String reason, String description) {
+        decisions.count("", "failed", reason);
+        bypasses.accept(description);
+        Objects.requireNonNull(bypassEnds).setIn(BYPASS_REPORTED);
     }
 
     private void authorize(RoutingContext request) {
@@ -115,7 +146,7 @@ public final class GuardServer extends VerticleBase {
                     if (matches.succeeded() && matches.result()) {
                         request.next();
                     } else {
-                        decisions.count("", "failed", "wrong-token");
+                        bypassed("wrong-token", "the webhook was called with a wrong token");
                         request.request().resume();
                         reject(request, 403, "the path does not end in the content of guard.token-file");
                     }
@@ -135,6 +166,7 @@ public final class GuardServer extends VerticleBase {
         }
         String uid = review.path("uid").asText();
         if (uid.isEmpty()) {
+            bypassed("malformed", "the webhook was called without an AdmissionReview");
             reject(request, 400, "the body is not an AdmissionReview");
             return;
         }
@@ -144,30 +176,49 @@ public final class GuardServer extends VerticleBase {
         // Failing instead would let a large drain push a member's eviction through.
         var unused = (inFlight >= MAX_IN_FLIGHT ? Future.succeededFuture(BUSY) : decide(removal))
                 .timeout(Math.max(1, timeout.toMillis() * 9 / 10), TimeUnit.MILLISECONDS)
-                .onComplete(decision -> respond(request, uid, removal, decision), failure -> {
-                    String error = String.valueOf(failure.getMessage());
-                    report(removal, new Decision("", false, "unavailable", List.of(error)), "failed");
-                    reject(request, 503, "the guard cannot decide: " + error);
-                });
+                .otherwise(timedOut -> new Outcome("", Decision.unsure("the review timed out")))
+                .onSuccess(outcome -> respond(request, uid, removal, outcome));
     }
 
     /** A pod can be a member of several clusters, and needs the approval of each. */
-    private Future<Decision> decide(Removal removal) {
+    private Future<Outcome> decide(Removal removal) {
         inFlight++;
-        Future<Decision> result = Future.succeededFuture(Decision.NOT_GUARDED);
-        for (PodGuard guard : guards.values()) {
-            result = result.compose(earlier -> earlier.allowed()
-                    ? guard.review(removal, config.reserveFor())
-                            .map(next -> next.equals(Decision.NOT_GUARDED) ? earlier : next)
+        Future<Outcome> result = Future.succeededFuture(new Outcome("", Decision.NOT_GUARDED));
+        for (Map.Entry<String, PodGuard> guard : new TreeMap<>(guards).entrySet()) {
+            result = result.compose(earlier -> earlier.decision().allowed()
+                    ? guard.getValue()
+                            .review(removal, config.reserveFor())
+                            .otherwise(failure -> Decision.unsure(String.valueOf(failure.getMessage())))
+                            .map(next ->
+                                    next.equals(Decision.NOT_GUARDED) ? earlier : new Outcome(guard.getKey(), next))
                     : Future.succeededFuture(earlier));
         }
         return result.andThen(done -> inFlight--);
     }
 
-    private void respond(RoutingContext request, String uid, Removal removal, Decision decision) {
+    /** Every refusal ends with a step that works. */
+    private static String refusal(Removal removal, Outcome outcome) {
+        return "Removing %s is not safe%s now (%s). %s To override: kubectl annotate pod -n %s %1$s %s=true"
+                .formatted(
+                        removal.name(),
+                        outcome.cluster().isEmpty() ? "" : " for " + outcome.cluster(),
+                        outcome.decision().reason(),
+                        outcome.decision().messages().get(0),
+                        removal.namespace(),
+                        Workload.OVERRIDE);
+    }
+
+    private void respond(RoutingContext request, String uid, Removal removal, Outcome outcome) {
+        Decision decision = outcome.decision().allowed()
+                ? outcome.decision()
+                : Decision.refuse(outcome.decision().reason(), refusal(removal, outcome));
         boolean allowed = decision.allowed() || config.warnOnly();
         if (!decision.equals(Decision.NOT_GUARDED)) {
-            report(removal, decision, decision.allowed() ? "allowed" : allowed ? "warned" : "refused");
+            report(
+                    removal,
+                    outcome.cluster(),
+                    decision,
+                    decision.allowed() ? "allowed" : allowed ? "warned" : "refused");
         }
         JsonObject response = JsonObject.of("uid", uid, "allowed", allowed);
         if (allowed) {
@@ -188,12 +239,12 @@ public final class GuardServer extends VerticleBase {
                 JsonObject.of("apiVersion", "admission.k8s.io/v1", "kind", "AdmissionReview", "response", response));
     }
 
-    private void report(Removal removal, Decision decision, String outcome) {
+    private void report(Removal removal, String cluster, Decision decision, String outcome) {
         if (!removal.dryRun()) {
-            decisions.count(decision.cluster(), outcome, decision.reason());
+            decisions.count(cluster, outcome, decision.reason());
         }
         (decision.allowed() ? logger.atInfo() : logger.atWarn())
-                .addKeyValue("cluster_id", decision.cluster())
+                .addKeyValue("cluster_id", cluster)
                 .addKeyValue("pod", removal.namespace() + "/" + removal.name())
                 .addKeyValue("user", removal.user())
                 .addKeyValue("dry_run", removal.dryRun())

@@ -1,6 +1,6 @@
 /**
- * The guard: an admission webhook that answers deletions and evictions of pods with restart advice. {@code GuardServer} speaks the
- * protocol, {@code PodGuard} gathers the facts, and {@code GuardRules} decides. It knows nothing about quorums.
+ * The guard: an admission webhook that delays deletions and evictions of pods until they do not reduce what serves. {@code GuardServer}
+ * speaks the protocol, {@code PodGuard} gathers the facts into a {@code Situation}, and {@code GuardRules} decides.
  */
 @NullMarked
 package io.quorumwatch.kubernetes;

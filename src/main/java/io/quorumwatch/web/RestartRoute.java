@@ -5,6 +5,7 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.restart.Reservation;
 import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.maintenance.MaintenanceException;
 import io.quorumwatch.maintenance.ReservationRequest;
 import io.quorumwatch.maintenance.Reservations;
@@ -35,6 +36,9 @@ final class RestartRoute {
 
     /** The parameter of a forwarded reservation that holds the body of its request. */
     static final String RESERVE = "reserve";
+
+    /** The parameter with which the guard requests {@link RestartFacts}, and their field in the response. */
+    static final String FACTS = "guard";
 
     private final Vertx vertx;
     private final ClusterSnapshots snapshots;
@@ -90,6 +94,9 @@ final class RestartRoute {
                     ClusterJson.advice(cluster, member, held != null && blocked ? advice.refusedBy(held) : advice, now);
             if (held != null) {
                 json.put("reservation", held.fields());
+            }
+            if (request.query().contains(FACTS)) {
+                json.put(FACTS, RestartAdvisor.encode(RestartFacts.of(cluster, advice, now)));
             }
             return Future.succeededFuture(Answer.json(200, json, request.pretty()));
         });

@@ -78,7 +78,12 @@ final class HttpAssembly {
         GuardCollector decisions = new GuardCollector();
         guard = config.guard() == null
                 ? null
-                : new GuardServer(config.guard(), vertx -> new RestartAdvisor(vertx, served, clock), decisions, clock);
+                : new GuardServer(
+                        config.guard(),
+                        vertx -> new RestartAdvisor(vertx, served, clock),
+                        decisions,
+                        outputs.selfReport()::guardBypassed,
+                        clock);
         if (guard != null) {
             outputs.metrics().include(decisions);
         }

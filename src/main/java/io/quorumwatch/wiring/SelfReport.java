@@ -23,6 +23,7 @@ final class SelfReport implements Journal.Listener, Notifier.Listener {
     private final AgentComponent notify;
     private final AgentComponent config;
     private final AgentComponent memberLimit;
+    private final AgentComponent guard;
     private List<String> maintenanceProblems = List.of();
 
     SelfReport(HealthAggregator health, SelfWatcher watcher, MetricsBinder metrics) {
@@ -32,6 +33,7 @@ final class SelfReport implements Journal.Listener, Notifier.Listener {
         notify = new AgentComponent("notify", Condition.NOTIFIER_FAILING, health, watcher);
         config = new AgentComponent("config", Condition.CONFIG_RELOAD_FAILED, health, watcher);
         memberLimit = new AgentComponent("members", Condition.MEMBER_LIMIT_EXCEEDED, health, watcher);
+        guard = new AgentComponent("guard", Condition.GUARD_BYPASSED, health, watcher);
     }
 
     AgentComponent journal() {
@@ -96,6 +98,11 @@ final class SelfReport implements Journal.Listener, Notifier.Listener {
     void reloaded(@Nullable String error) {
         count(MetricNames.CONFIG_RELOADS, 1, error == null ? "ok" : "failed");
         config.report("config", error);
+    }
+
+    /** The description is null once the last bypass is long enough ago. */
+    void guardBypassed(@Nullable String description) {
+        guard.report("guard", description);
     }
 
     void maintenanceProblems(List<String> problems) {

@@ -51,6 +51,12 @@ public record Reservation(
                 : seenStarting != null && seenStarting.isAfter(from);
     }
 
+    /** Says why it blocks another restart. */
+    public String describe() {
+        return holder + " has reserved the restart of " + member + " until " + until
+                + ", or until it has restarted and serves.";
+    }
+
     /** The reservation under its JSON field names. */
     public Map<String, Object> fields() {
         return new TreeMap<>(Map.of("member", member, "holder", holder, "until", until.toString()));

@@ -102,8 +102,6 @@ public record RestartAdvice(
 
     /** This advice, turned into a refusal by another caller's reservation. */
     public RestartAdvice refusedBy(Reservation held) {
-        String text = held.holder() + " has reserved the restart of " + held.member() + " until " + held.until()
-                + ", or until it has restarted and serves.";
         return new RestartAdvice(
                 false,
                 Reason.RESERVED,
@@ -113,7 +111,7 @@ public record RestartAdvice(
                 failureTolerance,
                 leads,
                 List.of(held.member()),
-                text,
+                held.describe(),
                 List.of());
     }
 

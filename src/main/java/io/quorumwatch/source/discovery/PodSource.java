@@ -11,28 +11,39 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a {@link PodTable} up to date: it lists the pods, watches them, and lists them again after any failure. Used on one context. */
-final class PodSource {
+/** Keeps a table of pods up to date: it lists the pods, watches them, and lists them again after any failure. Used on one context. */
+public final class PodSource {
+
+    /** Receives the pods as the API server returns them. */
+    public interface Table {
+        void replace(JsonNode items);
+
+        /** Returns whether the listener needs to know. */
+        boolean update(JsonNode pod, boolean deleted);
+
+        /** The table is out of date until it is replaced. */
+        void fail(String error);
+    }
 
     private static final Duration MIN_DELAY = Duration.ofMillis(200);
     private static final Duration MAX_DELAY = Duration.ofSeconds(10);
 
     private final KubernetesApi api;
-    private final PodTable table;
+    private final Table table;
     private final Runnable changed;
     private final Alarm next;
     private Duration delay = MIN_DELAY;
     private @Nullable String version;
     private boolean stopped;
 
-    PodSource(Vertx vertx, KubernetesConfig config, PodTable table, AgentClock clock, Runnable changed) {
+    public PodSource(Vertx vertx, KubernetesConfig config, Table table, AgentClock clock, Runnable changed) {
         this.table = table;
         this.changed = changed;
         api = new KubernetesApi(vertx, config);
         next = new Alarm(Timers.of(vertx), clock, this::start);
     }
 
-    void start() {
+    public void start() {
         Future<String> listed =
                 version != null ? Future.succeededFuture(version) : api.pods().map(this::replace);
         var unused = listed.compose(since -> api.watchPods(since, this::apply)).onComplete(ended -> {
@@ -50,7 +61,7 @@ final class PodSource {
         });
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
         next.cancel();
         var unused = api.close();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The selected pods as members. While the API server is unavailable they stay, with their addresses but without a state. Pure. */
-final class PodTable {
+final class PodTable implements PodSource.Table {
 
     private static final String ROLE = "quorumwatch.io/role";
 
@@ -34,7 +34,8 @@ final class PodTable {
         this.targets = targets;
     }
 
-    void replace(JsonNode items) {
+    @Override
+    public void replace(JsonNode items) {
         pods.clear();
         items.forEach(item -> {
             boolean unused = update(item, false);
@@ -44,7 +45,8 @@ final class PodTable {
     }
 
     /** Returns whether anything that the agent uses has changed. */
-    boolean update(JsonNode json, boolean deleted) {
+    @Override
+    public boolean update(JsonNode json, boolean deleted) {
         PodObject pod = new PodObject(json, config.port());
         if (deleted || !pod.mayBeMember()) {
             return pods.remove(pod.name()) != null;
@@ -58,7 +60,8 @@ final class PodTable {
         return !entry.equals(pods.put(pod.name(), entry));
     }
 
-    void fail(String error) {
+    @Override
+    public void fail(String error) {
         current = false;
         failure = new DiscoveryProblem(config.pods(), DiscoveryFailure.API_ERROR, error);
     }

@@ -22,8 +22,12 @@ import java.util.function.Supplier;
 /** What the agent must say about itself: that it was paused, and what it could not do for itself. */
 public final class SelfRules implements Rules {
 
-    private static final Set<Condition> ATTEMPTS =
-            EnumSet.of(CONFIG_RELOAD_FAILED, JOURNAL_UNWRITABLE, NOTIFIER_FAILING, Condition.MEMBER_LIMIT_EXCEEDED);
+    private static final Set<Condition> ATTEMPTS = EnumSet.of(
+            CONFIG_RELOAD_FAILED,
+            JOURNAL_UNWRITABLE,
+            NOTIFIER_FAILING,
+            Condition.MEMBER_LIMIT_EXCEEDED,
+            Condition.GUARD_BYPASSED);
 
     private AgentDoubt doubt = AgentDoubt.NONE;
     private final Map<Condition, Failure> failures = new EnumMap<>(Condition.class);

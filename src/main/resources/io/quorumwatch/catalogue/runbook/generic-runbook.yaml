@@ -325,4 +325,5 @@ remedies:
   notifier-failing.first: Run `quorumwatch notify test --config FILE` to see each receiver's response.
   config-reload-failed.first: Run `quorumwatch check FILE`, correct the error and reload.
   journal-unwritable.first: Check the free space (`df`) and the permissions of `agent.journal-directory`.
+  guard-bypassed.first: Pause drains and rollouts. Search the API server's log for `failing open`, and check the webhook's token and certificate.
   member-limit-exceeded.first: Read /health/agent/members to see which clusters are affected.

@@ -12,6 +12,7 @@ import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.Programs;
 import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ApiServerIT {
 
+    private static final String RUNNING = "{\"running\": {}}";
     private static final String SIGNING_KEY = "src/test/resources/tls/rsa-pkcs1.key";
 
     private final int port = FreePorts.takeStable(1).get(0);
@@ -80,11 +82,19 @@ class ApiServerIT {
     void theGuardAdmitsOnlyWhatIsSafeAndTrapsNobody() throws Exception {
         try (GuardedPods pods = new GuardedPods(tools, etcd, "https://127.0.0.1:" + port, token)) {
             awaitAdvice(pods, "tolerated");
+            Eventually.passes(
+                    "the guard has listed the pods",
+                    Waiting.LIMIT,
+                    () -> assertThat(pods.deleteDryRun("etcd-0").status()).isEqualTo(200));
             neitherDryRunsNorStrangersReserve(pods);
             anUnusedReservationIsReleased(pods);
             ofTwoEvictionsOneIsAdmitted(pods);
+            neitherATerminatingPeerNorACrashedContainerLetsAServingPodGo(pods);
             aBrokenMemberHoldsTheOthersAndIsDiagnosed(pods);
+            thePodOfALostNodeGoesAtOnce(pods);
             thereIsAlwaysAWayOut(pods);
+            aDeletionThatPassesTheGuardByIsReported(pods);
+            aDeadAgentAllowsEverything(pods);
         }
     }
 
@@ -108,6 +118,7 @@ class ApiServerIT {
                         .status())
                 .isEqualTo(201);
         assertThat(pods.callGuard("guessed", review("etcd-1")).status()).isEqualTo(403);
+        awaitBypass(pods, "wrong token");
         assertThat(pods.callGuard(GuardedPods.TOKEN, "not JSON").status()).isEqualTo(400);
         assertThat(pods.callGuard(GuardedPods.TOKEN, review("unrelated")).text())
                 .contains("\"allowed\":true");
@@ -143,6 +154,70 @@ class ApiServerIT {
         etcd.kill(evicted);
         etcd.restart(evicted);
         awaitAdvice(pods, "tolerated");
+    }
+
+    private static void neitherATerminatingPeerNorACrashedContainerLetsAServingPodGo(GuardedPods pods)
+            throws Exception {
+        assertThat(pods.deleteDryRun("etcd-0").status()).isEqualTo(429);
+
+        pods.report(0, "{\"waiting\": {\"reason\": \"CrashLoopBackOff\"}}");
+        assertThat(pods.deleteDryRun("etcd-0").status()).isEqualTo(429);
+        pods.report(0, RUNNING);
+    }
+
+    /** The kubelet's last report still says that the container runs. */
+    private void thePodOfALostNodeGoesAtOnce(GuardedPods pods) throws Exception {
+        pods.report(3 - evicted, RUNNING);
+        pods.patch(GuardedPods.NODE, """
+                {"spec": {"taints": [{"key": "node.kubernetes.io/out-of-service", "effect": "NoExecute"}]}}""");
+
+        Eventually.passes("the node is lost", Waiting.LIMIT, () -> {
+            assertThat(pods.callGuard(GuardedPods.TOKEN, review("etcd-" + (3 - evicted)))
+                            .text())
+                    .contains("\"allowed\":true");
+            assertThat(pods.agent().get("/metrics").body()).contains("decision=\"allowed\",reason=\"node-lost\"");
+        });
+        assertThat(pods.deleteDryRun("etcd-0").status())
+                .as("a member that serves")
+                .isEqualTo(429);
+        pods.patch(GuardedPods.NODE, "{\"spec\": {\"taints\": null}}");
+    }
+
+    private void aDeletionThatPassesTheGuardByIsReported(GuardedPods pods) throws Exception {
+        etcd.restart(3 - evicted);
+        awaitAdvice(pods, "tolerated");
+        tools.run("kubectl", "delete", "validatingwebhookconfiguration", "--all");
+        Eventually.passes(
+                "the webhook is gone",
+                Waiting.LIMIT,
+                () -> assertThat(pods.send(HttpMethod.DELETE, GuardedPods.PODS + "etcd-0", "{}")
+                                .status())
+                        .isEqualTo(200));
+
+        awaitBypass(pods, "etcd-0 of kv was deleted without");
+        pods.reinstall();
+    }
+
+    private void aDeadAgentAllowsEverything(GuardedPods pods) throws Exception {
+        String last = "etcd-" + (3 - evicted);
+        Eventually.passes(
+                "the webhook is back",
+                Waiting.LIMIT,
+                () -> assertThat(pods.deleteDryRun(last).status()).isEqualTo(429));
+
+        pods.stopAgent();
+        assertThat(pods.deleteDryRun(last).status()).isEqualTo(200);
+    }
+
+    private static void awaitBypass(GuardedPods pods, String description) {
+        Eventually.passes("the bypass is reported", Waiting.LIMIT, () -> {
+            assertThat(pods.agent().get("/health/agent/guard").body()).contains(description);
+            assertThat(pods.agent()
+                            .get("/metrics")
+                            .metrics()
+                            .series("quorumwatch_condition_firing", Map.of("condition", "guard-bypassed")))
+                    .anyMatch(series -> series.value() == 1);
+        });
     }
 
     private void aBrokenMemberHoldsTheOthersAndIsDiagnosed(GuardedPods pods) throws Exception {
@@ -187,9 +262,6 @@ class ApiServerIT {
         assertThat(warned.text()).contains("Removing etcd-0 is not safe");
         pods.reload("enforce");
         assertThat(pods.deleteDryRun("etcd-0").status()).isEqualTo(429);
-
-        pods.stopAgent();
-        assertThat(pods.deleteDryRun("etcd-0").status()).isEqualTo(200);
     }
 
     private void installsAndUpgradesToAFleet() {

@@ -35,6 +35,7 @@ final class GuardedPods implements AutoCloseable {
 
     static final String TOKEN = "0123456789abcdefghij";
     static final String PODS = "/api/v1/namespaces/storage/pods/";
+    static final String NODE = "/api/v1/nodes/node";
 
     private static final Path TLS = Path.of("src/test/resources/tls").toAbsolutePath();
 
@@ -57,6 +58,9 @@ final class GuardedPods implements AutoCloseable {
         this.adminToken = adminToken;
         tools.run("kubectl", "create", "namespace", "storage");
         install();
+        assertThat(send(HttpMethod.POST, "/api/v1/nodes", "{\"metadata\": {\"name\": \"node\"}}")
+                        .status())
+                .isEqualTo(201);
         String set = send(HttpMethod.POST, "/apis/apps/v1/namespaces/storage/statefulsets", """
                 {"metadata": {"name": "etcd"}, "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "etcd"}},
                  "template": {"metadata": {"labels": {"app": "etcd"}}, "spec": {"containers": [{"name": "etcd", "image": "etcd"}]}}}}
@@ -103,6 +107,10 @@ final class GuardedPods implements AutoCloseable {
                 "create",
                 "--validate=strict",
                 "--filename=" + tools.files().write("guard.json", objects));
+    }
+
+    void reinstall() {
+        tools.run("kubectl", "apply", "--filename=" + tools.files().path().resolve("guard.json"));
     }
 
     private void create(int index, String owner) throws Exception {

@@ -1,0 +1,157 @@
+package io.quorumwatch.kubernetes;
+
+import io.quorumwatch.health.restart.Contribution;
+import io.quorumwatch.health.restart.Contribution.Kind;
+import io.quorumwatch.health.restart.Reservation;
+import io.quorumwatch.health.restart.RestartFacts;
+import io.quorumwatch.kubernetes.PodState.Phase;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A cluster of voters as it really is, and what the agent and Kubernetes would report about it. Members are named by their index. */
+record ClusterModel(List<Node> nodes, Reservation reservation) {
+
+    static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+
+    /** What a member's process does. */
+    enum Process {
+        SOUND,
+        /** Sound, but the agent cannot reach it. */
+        HIDDEN,
+        /** It votes, but fails its own checks. */
+        FAILS_CHECKS,
+        /** It responds, but does not vote: sealed, stalled, or of a revision that never joins. */
+        BROKEN,
+        /** It neither responds nor votes. */
+        DEAD;
+
+        boolean votes() {
+            return this != BROKEN && this != DEAD;
+        }
+    }
+
+    /** @param lasting whether it has been in this state for a minute */
+    record Node(Process process, Phase phase, boolean lasting, boolean nodeLost) {
+
+        static Node running(Process process) {
+            return new Node(process, Phase.RUNNING, true, false);
+        }
+
+        Node in(Phase next) {
+            return new Node(process, next, lasting, nodeLost);
+        }
+
+        Node lasting(boolean next) {
+            return new Node(process, phase, next, nodeLost);
+        }
+
+        boolean responds() {
+            return process != Process.HIDDEN && process != Process.DEAD;
+        }
+
+        boolean stays() {
+            return phase == Phase.RUNNING || phase == Phase.NOT_RUNNING;
+        }
+    }
+
+    static ClusterModel of(Process... processes) {
+        return new ClusterModel(List.of(processes).stream().map(Node::running).toList(), null);
+    }
+
+    ClusterModel with(int index, Node node) {
+        List<Node> changed = new ArrayList<>(nodes);
+        changed.set(index, node);
+        return new ClusterModel(changed, reservation);
+    }
+
+    ClusterModel reserved(int index, String holder, long secondsAgo) {
+        return new ClusterModel(
+                nodes,
+                new Reservation("kv", "" + index, holder, NOW.minusSeconds(secondsAgo), NOW.plusSeconds(600), null));
+    }
+
+    int majority() {
+        return nodes.size() / 2 + 1;
+    }
+
+    long count(Predicate<Node> filter) {
+        return nodes.stream().filter(filter).count();
+    }
+
+    boolean hasQuorum() {
+        return count(node -> node.process().votes()) >= majority();
+    }
+
+    boolean serves(Node node) {
+        return hasQuorum() && (node.process() == Process.SOUND || node.process() == Process.HIDDEN);
+    }
+
+    /** Like the real advice, it knows nothing about pods. */
+    RestartFacts advice(int target) {
+        Node node = nodes.get(target);
+        long others = count(each -> serves(each) && each.responds()) - (serves(node) && node.responds() ? 1 : 0);
+        boolean spare = others == nodes.size() - 1 && others >= majority();
+        String reason = node.process() == Process.DEAD && node.phase() == Phase.NOT_RUNNING
+                ? "already-down"
+                : spare && node.process() == Process.SOUND
+                        ? "tolerated"
+                        : spare && node.lasting() && node.process() != Process.HIDDEN
+                                ? "already-failing"
+                                : "condition-true";
+        List<Contribution> members = IntStream.range(0, nodes.size())
+                .mapToObj(i -> new Contribution(
+                        "" + i,
+                        true,
+                        nodes.get(i).responds(),
+                        observe(nodes.get(i)),
+                        nodes.get(i).lasting() ? 60 : 59,
+                        null))
+                .toList();
+        return new RestartFacts(
+                !reason.equals("condition-true"), reason, false, "Why.", List.of(), majority(), members);
+    }
+
+    private Kind observe(Node node) {
+        return switch (node.process()) {
+            case SOUND -> hasQuorum() ? Kind.SERVES : Kind.WAITS;
+            case FAILS_CHECKS -> hasQuorum() ? Kind.VOTES : Kind.WAITS;
+            case BROKEN -> Kind.FAULTY;
+            case HIDDEN -> Kind.UNKNOWN;
+            case DEAD -> count(Node::responds) > 0 ? Kind.ABSENT : Kind.UNKNOWN;
+        };
+    }
+
+    /** A pod is ready while its member serves. */
+    Situation situation(int target) {
+        Map<String, PodState> pods = IntStream.range(0, nodes.size())
+                .boxed()
+                .collect(Collectors.toMap(
+                        String::valueOf,
+                        i -> new PodState(
+                                nodes.get(i).phase(),
+                                serves(nodes.get(i)) ? -1 : nodes.get(i).lasting() ? 60 : 59)));
+        return new Situation(advice(target), pods, reservation, NOW);
+    }
+
+    Decision decide(int target) {
+        Situation situation = situation(target);
+        return new GuardRules(situation)
+                .decide(
+                        situation.member("" + target).orElseThrow(),
+                        nodes.get(target).nodeLost());
+    }
+
+    /** The pod that a refusal names, or -1. */
+    int named(int target) {
+        Situation situation = situation(target);
+        return new GuardRules(situation)
+                .mayGoInstead(situation.member("" + target).orElseThrow())
+                .map(other -> Integer.parseInt(other.name()))
+                .orElse(-1);
+    }
+}

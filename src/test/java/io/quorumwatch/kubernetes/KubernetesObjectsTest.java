@@ -1,0 +1,111 @@
+package io.quorumwatch.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.client.PodObject;
+import io.quorumwatch.testing.Pods;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class KubernetesObjectsTest {
+
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final ObjectNode POD = Pods.running("etcd-2", "10.0.0.5");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /metadata/annotations       | {quorumwatch.io/allow-deletion: "true"}      | override
+            /metadata/annotations       | {quorumwatch.io/allow-deletion: "false"}     |
+            /metadata/deletionTimestamp | '"2026-01-01T00:00:00Z"'                     | not-running
+            /status/phase               | Failed                                       | not-running
+            /status                     | {phase: Pending}                             |
+            /status/containerStatuses   | '[{name: etcd, state: {waiting: {reason: CrashLoopBackOff}}}, {name: sidecar, state: {running: {}}}]' |
+            /status/containerStatuses   | '[{name: etcd, state: {running: {}}}, {name: sidecar, state: {waiting: {}}}]' |
+            /status/conditions          | '[{type: Ready, status: "False"}]'           |
+            """)
+    void exemptsOnlyAPodThatIsOverriddenOrHasEnded(String pointer, String value, String reason) {
+        assertThat(Workload.exemption("alice", new PodObject(Pods.with(POD, pointer, value), "2379"))
+                        .orElse(null))
+                .isEqualTo(reason);
+    }
+
+    @Test
+    void theGarbageCollectorMayDeleteButTheStatefulSetControllerNeedsAdvice() {
+        PodObject pod = new PodObject(POD, "2379");
+
+        assertThat(Workload.exemption("system:serviceaccount:kube-system:generic-garbage-collector", pod))
+                .contains("workload-ending");
+        assertThat(Workload.exemption("system:serviceaccount:kube-system:statefulset-controller", pod))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {metadata: {uid: set}, spec: {replicas: 3}}                         | false | false
+            {metadata: {uid: set}, spec: {replicas: 2}}                         | false | true
+            {metadata: {uid: set}, spec: {replicas: 2, ordinals: {start: 1}}}   | false | false
+            {metadata: {uid: set}, spec: {replicas: 3, ordinals: {start: 3}}}   | false | true
+            {metadata: {uid: set}, spec: {replicas: 0}}                         | true  | true
+            {metadata: {uid: set, deletionTimestamp: now}, spec: {replicas: 3}} | true  | false
+            {metadata: {uid: successor}, spec: {replicas: 3}}                   | true  | false
+            {}                                                                  | true  | true
+            """)
+    void readsWhatTheStatefulSetIntends(String set, boolean ends, boolean scaledAway) {
+        PodObject pod = new PodObject(POD, "2379");
+
+        assertThat(Workload.of(pod, Pods.yaml(set), false).ends()).isEqualTo(ends);
+        assertThat(Workload.of(pod, Pods.yaml(set), false).scaledAway()).isEqualTo(scaledAway);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /status                     | {phase: Pending}                             | NOT_RUNNING
+            /status/phase               | Failed                                       | ENDED
+            /metadata/deletionTimestamp | '"2026-01-01T00:00:30Z"'                     | TERMINATING
+            /metadata/deletionTimestamp | '"2025-12-31T23:59:59Z"'                     | OVERDUE
+            /status/containerStatuses   | '[{name: etcd, state: {waiting: {reason: CrashLoopBackOff}}}]' | NOT_RUNNING
+            /status/containerStatuses   | '[{name: backup, state: {waiting: {}}}, {name: etcd, state: {running: {}}}]' | RUNNING
+            """)
+    void readsThePhaseOfAPod(String pointer, String value, PodState.Phase phase) {
+        assertThat(PodState.of(new PodObject(Pods.with(POD, pointer, value), "2379"), false, NOW)
+                        .phase())
+                .isEqualTo(phase);
+    }
+
+    @Test
+    void readsReadinessAndCountsAnApprovedPodAsTerminating() {
+        String condition = "[{type: Ready, status: \"%s\", lastTransitionTime: \"2025-12-31T23:58:00Z\"}]";
+        PodObject ready = new PodObject(Pods.with(POD, "/status/conditions", condition.formatted("True")), "2379");
+        PodObject unready = new PodObject(Pods.with(POD, "/status/conditions", condition.formatted("False")), "2379");
+
+        assertThat(PodState.of(ready, true, NOW)).isEqualTo(new PodState(PodState.Phase.TERMINATING, -1));
+        assertThat(PodState.of(unready, false, NOW)).isEqualTo(new PodState(PodState.Phase.RUNNING, 120));
+    }
+
+    @Test
+    void aNodeIsLostOnlyIfItIsDeletedOrOutOfService() {
+        assertThat(Workload.isLost(MissingNode.getInstance())).isTrue();
+        assertThat(Workload.isLost(Pods.yaml("spec: {taints: [{key: node.kubernetes.io/out-of-service}]}")))
+                .isTrue();
+        assertThat(Workload.isLost(Pods.yaml("spec: {taints: [{key: node.kubernetes.io/unreachable}]}")))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            operation: DELETE, oldObject: {metadata: {name: a}}                                       | a  | false
+            operation: DELETE, name: a, oldObject: {metadata: {name: a}}, dryRun: true                | a  | true
+            operation: CREATE, subResource: eviction, name: a, object: {deleteOptions: {}}            | a  | false
+            operation: CREATE, subResource: eviction, name: a, object: {deleteOptions: {dryRun: [All]}} | a | true
+            operation: CREATE, name: a                                                                | '' | false
+            """)
+    void readsDeletionsAndEvictions(String request, String name, boolean dryRun) {
+        assertThat(Removal.of(Pods.yaml("{resource: {resource: pods}, " + request + "}")))
+                .extracting(Removal::name, Removal::dryRun)
+                .containsExactly(name, dryRun);
+    }
+}
