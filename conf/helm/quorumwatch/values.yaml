@@ -34,7 +34,8 @@ fleet:
   agents: 3
   # Agents that watch each cluster.
   replicas: 2
-  # An existing Secret with ca.crt, tls.crt and tls.key for mutual TLS. Required unless insecurePlaintext is true.
+  # An existing Secret with ca.crt, tls.crt and tls.key for mutual TLS. By default the chart generates one for ten years, and keeps it
+  # across upgrades. Tools that render the chart without a cluster would replace it each time, so they need this value.
   tlsSecret: ""
   insecurePlaintext: false
 clusterDomain: cluster.local
@@ -50,11 +51,12 @@ guard:
   enabled: false
   # With warn, every request is allowed, and what would be refused is reported.
   mode: enforce
-  # Names of the clusters to guard. Default: all that have discover.kubernetes.
+  # Names of the clusters to guard. Default: all that have discover.kubernetes without a kubeconfig.
   clusters: []
   # How long a deleted pod may take to serve again before its absence is notified.
   reserveFor: 10m
-  # What the API server does when the guard is down or cannot decide. Fail then blocks all evictions in the guarded namespaces.
+  # What the API server does when no agent responds. Ignore releases a held rollout or drain. Fail blocks all evictions in the guarded
+  # namespaces, so use it with a fleet.
   failurePolicy: Ignore
   timeoutSeconds: 15
   # By default the chart generates a certificate for ten years and a token, and keeps both across upgrades.

@@ -1,11 +1,16 @@
-{{/* The user's configuration, with the settings that must match the pod. */}}
-{{- define "quorumwatch.config" -}}
+{{- define "quorumwatch.userConfig" -}}
 {{- $config := .Values.config | default dict | deepCopy -}}
 {{- if kindIs "string" $config -}}
   {{- $config = fromYaml $config -}}
   {{- with $config.Error }}{{ fail (printf "config is not a YAML mapping: %s" .) }}{{ end -}}
 {{- end -}}
 {{- if not $config.clusters }}{{ fail "config.clusters is required: list the clusters to monitor" }}{{ end -}}
+{{- toYaml $config -}}
+{{- end }}
+
+{{/* The user's configuration, with the settings that must match the pod. */}}
+{{- define "quorumwatch.config" -}}
+{{- $config := include "quorumwatch.userConfig" . | fromYaml -}}
 {{- if $config.fleet }}{{ fail "config.fleet is set by the chart: use the fleet values instead" }}{{ end -}}
 {{- $agent := omit ($config.agent | default dict) "journal_directory" -}}
 {{- $_ := set $config "agent" (set $agent "journal-directory" "/var/lib/quorumwatch/journal") -}}
@@ -21,7 +26,7 @@
 {{- end -}}
 {{- if $config.guard }}{{ fail "config.guard is set by the chart: use the guard values instead" }}{{ end -}}
 {{- if .Values.guard.enabled -}}
-  {{- $_ = set $config "guard" (include "quorumwatch.guard" .Values.guard | fromYaml) -}}
+  {{- $_ = set $config "guard" (include "quorumwatch.guard" . | fromYaml) -}}
 {{- end -}}
 {{- toYaml $config -}}
 {{- end }}
@@ -29,14 +34,14 @@
 {{- define "quorumwatch.fleet" -}}
 {{- $fleet := .Values.fleet -}}
 {{- if gt (int $fleet.replicas) (int $fleet.agents) }}{{ fail "fleet.replicas must not exceed fleet.agents" }}{{ end -}}
-{{- if eq (empty $fleet.tlsSecret) (not $fleet.insecurePlaintext) -}}
-  {{- fail "a fleet needs exactly one of fleet.tlsSecret and fleet.insecurePlaintext" -}}
+{{- if and $fleet.tlsSecret $fleet.insecurePlaintext -}}
+  {{- fail "set only one of fleet.tlsSecret and fleet.insecurePlaintext" -}}
 {{- end -}}
 listen: 0.0.0.0:5701
 peers: {{ include "quorumwatch.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 size: {{ $fleet.agents }}
 replicas: {{ $fleet.replicas }}
-{{- if $fleet.tlsSecret }}
+{{- if not $fleet.insecurePlaintext }}
 tls:
   ca-file: /etc/quorumwatch/fleet/ca.crt
   cert-file: /etc/quorumwatch/fleet/tls.crt

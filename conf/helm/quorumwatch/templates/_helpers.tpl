@@ -32,3 +32,18 @@ httpGet: {path: {{ .path }}, port: http}
 {{- end }}
 timeoutSeconds: 5
 {{- end }}
+
+{{/* The data of a TLS Secret: what is "kept" from the installed one, or else a new CA and a certificate for servers and clients. */}}
+{{- define "quorumwatch.certificate" -}}
+{{- if hasKey .kept "tls.crt" -}}
+  {{- omit .kept "token" | toYaml -}}
+{{- else -}}
+  {{- $ca := genCA (printf "%s-ca" (trunc 61 .name)) 3650 -}}
+  {{- $issued := genSignedCert .name nil (list .host) 3650 $ca -}}
+  {{- dict "ca.crt" (b64enc $ca.Cert) "tls.crt" (b64enc $issued.Cert) "tls.key" (b64enc $issued.Key) | toYaml -}}
+{{- end -}}
+{{- end }}
+
+{{- define "quorumwatch.fleetSecret" -}}
+{{- .Values.fleet.tlsSecret | default (printf "%s-fleet-tls" (include "quorumwatch.name" .)) -}}
+{{- end }}

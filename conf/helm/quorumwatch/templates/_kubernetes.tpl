@@ -1,30 +1,41 @@
+{{/* It always names the clusters, so that the agent guards exactly those that the webhook covers. */}}
 {{- define "quorumwatch.guard" -}}
+{{- $guard := .Values.guard -}}
+{{- $names := list -}}
+{{- range $name, $pods := include "quorumwatch.pods" . | fromYaml -}}
+  {{- if $pods.guarded }}{{ $names = append $names $name }}{{ end -}}
+{{- end -}}
+{{- range $guard.clusters -}}
+  {{- if not (has . $names) }}{{ fail (printf "guard.clusters names %s, which is not a cluster with discover.kubernetes" .) }}{{ end -}}
+{{- end -}}
+{{- if not $names }}{{ fail "guard.enabled needs a cluster with discover.kubernetes and no kubeconfig" }}{{ end -}}
 listen: 0.0.0.0:9746
 cert-file: /etc/quorumwatch/guard/tls.crt
 key-file: /etc/quorumwatch/guard/tls.key
 token-file: /etc/quorumwatch/guard/token
-mode: {{ .mode }}
-reserve-for: {{ quote .reserveFor }}
-{{- with .clusters }}
-clusters: {{ toJson . }}
-{{- end }}
-{{- with .clientCaFile }}
+mode: {{ $guard.mode }}
+reserve-for: {{ quote $guard.reserveFor }}
+clusters: {{ toJson $names }}
+{{- with $guard.clientCaFile }}
 client-ca-file: {{ quote . }}
 {{- end }}
 {{- end }}
 
 {{/* The discover.kubernetes settings in this Kubernetes cluster, by the watched cluster's name, each with "guarded". */}}
 {{- define "quorumwatch.pods" -}}
-{{- $config := include "quorumwatch.config" . | fromYaml -}}
+{{- $config := include "quorumwatch.userConfig" . | fromYaml -}}
 {{- $guard := .Values.guard -}}
 {{- $all := dict -}}
 {{- range (kindIs "slice" $config.clusters | ternary $config.clusters (list $config.clusters)) -}}
   {{- $pods := get (.discover | default dict) "kubernetes" -}}
-  {{- if and $pods (not $pods.kubeconfig) -}}
+  {{- $chosen := and $guard.enabled (has (toString .name) ($guard.clusters | default list)) -}}
+  {{- if and $pods $pods.kubeconfig $chosen -}}
+    {{- fail (printf "guard.clusters names %v, which has a kubeconfig: the webhook covers only this Kubernetes cluster" .name) -}}
+  {{- else if and $pods (not $pods.kubeconfig) -}}
     {{- if or (not $pods.namespace) (not $pods.selector) (contains "${" (toJson (pick $pods "namespace" "selector"))) -}}
       {{- fail (printf "discover.kubernetes of %s needs a namespace and a selector, without variables" .name) -}}
     {{- end -}}
-    {{- $guarded := and $guard.enabled (or (not $guard.clusters) (has .name $guard.clusters)) -}}
+    {{- $guarded := or $chosen (and $guard.enabled (not $guard.clusters)) -}}
     {{- $_ := set $all (toString .name) (dict "namespace" (toString $pods.namespace) "selector" $pods.selector "guarded" $guarded) -}}
   {{- end -}}
 {{- end -}}

@@ -7,16 +7,10 @@
 {{- range (include "quorumwatch.pods" . | fromYaml) }}
 {{- if .guarded }}{{ $guarded = append $guarded . }}{{ $namespaces = append $namespaces .namespace | uniq }}{{ end }}
 {{- end }}
-{{- if not $guarded }}{{ fail "guard.enabled needs a cluster with discover.kubernetes" }}{{ end }}
 {{- $kept := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
 {{- $data := dict "token" ($guard.token | b64enc | default $kept.token | default (randAlphaNum 40 | lower | b64enc)) }}
 {{- if not $guard.certManager.enabled }}
-{{- if not (hasKey $kept "tls.crt") }}
-{{- $ca := genCA $name 3650 }}
-{{- $issued := genSignedCert $name nil (list $host) 3650 $ca }}
-{{- $kept = dict "ca.crt" (b64enc $ca.Cert) "tls.crt" (b64enc $issued.Cert) "tls.key" (b64enc $issued.Key) }}
-{{- end }}
-{{- $data = merge $data (omit $kept "token") }}
+{{- $data = merge $data (include "quorumwatch.certificate" (dict "name" $name "host" $host "kept" $kept) | fromYaml) }}
 {{- end }}
 apiVersion: v1
 kind: Secret
@@ -86,6 +80,11 @@ webhooks:
     matchConditions:
       - name: not-terminating
         expression: "!has(oldObject.metadata.deletionTimestamp)"
+      - name: not-ended
+        expression: "!has(oldObject.status) || !has(oldObject.status.phase) || !(oldObject.status.phase in ['Failed', 'Succeeded'])"
+      # Agents that share the members' namespace are deleted with it.
+      - name: not-namespace-deletion
+        expression: "request.userInfo.username != 'system:serviceaccount:kube-system:namespace-controller'"
       - name: no-override
         expression: >-
           !has(oldObject.metadata.annotations) || !oldObject.metadata.annotations.exists(key,

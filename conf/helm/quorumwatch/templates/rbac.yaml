@@ -38,6 +38,7 @@ metadata:
   {{- include "quorumwatch.sharedMetadata" $ | nindent 2 }}
 rules:
   - {apiGroups: [""], resources: [namespaces], resourceNames: {{ toJson . }}, verbs: [get]}
+  - {apiGroups: [""], resources: [nodes], verbs: [get]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

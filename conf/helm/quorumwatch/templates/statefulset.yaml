@@ -40,7 +40,7 @@ spec:
       hostNetwork: true
       dnsPolicy: ClusterFirstWithHostNet
       {{- end }}
-      terminationGracePeriodSeconds: 40
+      terminationGracePeriodSeconds: {{ $fleet | ternary 50 40 }}
       securityContext:
         {{- toYaml .Values.podSecurityContext | nindent 8 }}
       {{- range $key := list "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" }}
@@ -78,6 +78,12 @@ spec:
           {{- end }}
           {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
+          {{- if $fleet }}
+          # Keeps the agent responding until every node has removed it from the Services.
+          lifecycle:
+            preStop:
+              exec: {command: [sleep, "10"]}
+          {{- end }}
           ports:
             - {name: http, containerPort: 9745}
             {{- if .Values.guard.enabled }}
@@ -104,7 +110,7 @@ spec:
             {{- range $index, $name := .Values.secrets }}
             - {name: secret-{{ $index }}, mountPath: /etc/quorumwatch/secrets/{{ $name }}, readOnly: true}
             {{- end }}
-            {{- if and $fleet .Values.fleet.tlsSecret }}
+            {{- if and $fleet (not .Values.fleet.insecurePlaintext) }}
             - {name: fleet-tls, mountPath: /etc/quorumwatch/fleet, readOnly: true}
             {{- end }}
             {{- if .Values.guard.enabled }}
@@ -126,9 +132,9 @@ spec:
         - name: secret-{{ $index }}
           secret: {secretName: {{ quote $name }}}
         {{- end }}
-        {{- if and $fleet .Values.fleet.tlsSecret }}
+        {{- if and $fleet (not .Values.fleet.insecurePlaintext) }}
         - name: fleet-tls
-          secret: {secretName: {{ quote .Values.fleet.tlsSecret }}}
+          secret: {secretName: {{ include "quorumwatch.fleetSecret" . | quote }}}
         {{- end }}
         {{- if .Values.guard.enabled }}
         - name: guard

@@ -115,6 +115,9 @@ final class KubernetesReader {
             List<String> names = guarded.keySet().stream().sorted().toList();
             guarded.keySet()
                     .retainAll(chosen.stream().map(each -> each.oneOf(names)).toList());
+        } else if (guarded.values().stream().anyMatch(pods -> pods.kubeconfig() == null)) {
+            // A review does not say which Kubernetes cluster sent it, so it would also match a remote pod of that name.
+            guarded.values().removeIf(pods -> pods.kubeconfig() != null);
         }
         if (certificate == null || key == null || token == null) {
             return null;

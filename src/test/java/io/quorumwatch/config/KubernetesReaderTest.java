@@ -45,6 +45,27 @@ class KubernetesReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            ''                        | ''                     | kv
+            ''                        | ', clusters: [remote]' | remote
+            ', kubeconfig: good.secret' | ''                   | kv,remote
+            """)
+    void aKubeconfigBesideTheServiceAccountIsGuardedOnlyByName(String own, String chosen, String guarded)
+            throws Exception {
+        AgentConfig config = ConfigLoader.parse(
+                """
+                clusters:
+                  - {name: kv, profile: etcd, discover: {kubernetes: {namespace: a, selector: a, port: 1%s}}}
+                  - {name: remote, profile: etcd, discover: {kubernetes: {namespace: a, selector: b, port: 1, kubeconfig: good.secret}}}
+                guard: {%s%s}
+                """.formatted(own, FILES, chosen),
+                Path.of("src/test/resources/config/test.yaml"),
+                TestClusters.VOCABULARY);
+
+        assertThat(config.guard().clusters()).containsOnlyKeys(guarded.split(","));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             kubernetes: {selector: a, port: 1}                                  | ''                   | kubernetes.namespace
             kubernetes: {namespace: ../x, selector: a, port: 1}                 | ''                   | a namespace
             kubernetes: {namespace: a, selector: {}, port: 1}                   | ''                   | no labels

@@ -13,12 +13,20 @@ import io.quorumwatch.generate.AlertRules;
 import io.quorumwatch.generate.Scope;
 import io.quorumwatch.testing.process.Programs;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the chart with helm, and loads the resulting configurations with the agent. */
 class HelmChartIT {
+
+    private static final String RECOMMENDED = "--set=guard.enabled=true,guard.failurePolicy=Fail,fleet.enabled=true";
 
     private final KubeTools tools;
 
@@ -163,6 +173,155 @@ class HelmChartIT {
                 .isEqualTo("qw-quorumwatch-guard.restricted.svc");
     }
 
+    @Test
+    void theRecommendedGuardGeneratesTheCertificateOfItsFleet() throws Exception {
+        String manifests = recommended();
+        AgentConfig config = load(manifests);
+        FleetConfig.Tls tls = config.fleet().tls();
+        X509Certificate[] chain = {certificate(tls.certFile())};
+        X509TrustManager trust = trusting(tls.caFile());
+
+        trust.checkClientTrusted(chain, "RSA");
+        trust.checkServerTrusted(chain, "UNKNOWN");
+        assertThat(config.guard().clusters()).hasSize(1);
+        X509Certificate[] guard = {certificate(tls.caFile().resolveSibling("../guard/tls.crt"))};
+        assertThatThrownBy(() -> trust.checkClientTrusted(guard, "RSA")).isInstanceOf(CertificateException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fleet.tlsSecret=own", "fleet.insecurePlaintext=true", "fleet.enabled=false"})
+    void generatesNoFleetCertificateThatIsNotNeeded(String value) {
+        assertThat(recommended("--set=" + value)).doesNotContain("qw-quorumwatch-fleet-tls");
+    }
+
+    @Test
+    void agentsSpreadOverNodesAndStopOneAtATime() {
+        String manifests = recommended();
+        JsonNode pod = KubeTools.find(manifests, "StatefulSet").at("/spec/template/spec");
+
+        assertThat(pod.at("/affinity/podAntiAffinity/preferredDuringSchedulingIgnoredDuringExecution")
+                        .findValuesAsText("topologyKey"))
+                .containsExactly("kubernetes.io/hostname");
+        assertThat(container(manifests).at("/lifecycle/preStop/exec/command"))
+                .map(JsonNode::asText)
+                .containsExactly("sleep", "10");
+        assertThat(pod.path("terminationGracePeriodSeconds").asInt()).isEqualTo(50);
+        assertThat(KubeTools.find(manifests, "PodDisruptionBudget")
+                        .at("/spec/maxUnavailable")
+                        .asInt())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void someDeletionsNeedNoAgent() {
+        String manifests = recommended();
+        JsonNode webhooks = KubeTools.find(manifests, "ValidatingWebhookConfiguration");
+        JsonNode conditions = webhooks.at("/webhooks/0/matchConditions");
+
+        assertThat(webhooks.findValuesAsText("failurePolicy")).containsExactly("Fail", "Fail");
+        assertThat(conditions.findValuesAsText("name"))
+                .containsExactly("not-terminating", "not-ended", "not-namespace-deletion", "no-override");
+        assertThat(named(conditions, "not-ended").path("expression").asText())
+                .endsWith("!(oldObject.status.phase in ['Failed', 'Succeeded'])");
+        assertThat(KubeTools.find(manifests, "ClusterRole").path("rules"))
+                .map(rule -> rule.path("verbs") + " " + rule.path("resources"))
+                .containsExactly("[\"get\"] [\"namespaces\"]", "[\"get\"] [\"nodes\"]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            guard.mode=enforce    | 7,kv | a,b
+            guard.clusters={kv}   | kv   | a
+            """)
+    void theAgentGuardsExactlyWhatTheWebhookCovers(String value, String clusters, String namespaces) {
+        String manifests = localAndRemote(value);
+        String config = KubeTools.find(manifests, "ConfigMap")
+                .at("/data/quorumwatch.yaml")
+                .asText();
+
+        assertThat(KubeTools.parse(config).get(0).at("/guard/clusters"))
+                .map(JsonNode::asText)
+                .containsExactly(clusters.split(","));
+        assertThat(KubeTools.find(manifests, "ValidatingWebhookConfiguration")
+                        .findValuesAsText("kubernetes.io/metadata.name"))
+                .containsExactlyInAnyOrder(namespaces.split(","));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"remote, has a kubeconfig", "vm, is not a cluster with", "misspelled, is not a cluster with"})
+    void refusesToGuardWhatTheWebhookCannotCover(String cluster, String message) {
+        assertThat(Programs.require("helm")).isExecutable();
+        assertThatThrownBy(() -> localAndRemote("guard.clusters={kv," + cluster + "}"))
+                .hasMessageContaining("guard.clusters names " + cluster + ", which " + message);
+    }
+
+    /** Helm prints the notes only when it installs, so a copy of the chart renders them into an object. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            guard.failurePolicy=Ignore                   | 1 | allows everything while its single agent is down
+            guard.failurePolicy=Ignore,fleet.enabled=true | 1 | any request that no agent answers is allowed
+            guard.failurePolicy=Fail                     | 1 | a single agent is down during each upgrade
+            guard.failurePolicy=Fail,fleet.enabled=true   | 0 | kubectl delete validatingwebhookconfiguration qw-quorumwatch-ops
+            guard.mode=warn                              | 0 | port-forward
+            """)
+    void theNotesSayWhatASetupRisks(String values, int warnings, String text) throws IOException {
+        Path chart = tools.files().path().resolve("chart");
+        try (Stream<Path> files = Files.walk(Path.of(KubeTools.CHART))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, chart.resolve(Path.of(KubeTools.CHART).relativize(file)));
+            }
+        }
+        Files.writeString(
+                chart.resolve("templates/notes.yaml"),
+                "{kind: Notes, text: {{ include (print .Template.BasePath \"/NOTES.txt\") . | toJson }} }");
+        String manifests = tools.run(
+                "helm",
+                "template",
+                "qw",
+                chart.toString(),
+                "--namespace=ops",
+                "--kube-version=1.34.0",
+                KubeTools.example("etcd-statefulset"),
+                "--set=image.repository=none,guard.enabled=true," + values);
+        String notes = KubeTools.find(manifests, "Notes").path("text").asText();
+
+        assertThat(notes).contains(text);
+        assertThat(notes.lines().filter(line -> line.startsWith("WARNING"))).hasSize(warnings);
+    }
+
+    private String recommended(String... options) {
+        Stream<String> common = Stream.of(KubeTools.example("etcd-statefulset"), "--kube-version=1.34.0", RECOMMENDED);
+        return tools.template(
+                "single", Stream.concat(common, Stream.of(options)).toArray(String[]::new));
+    }
+
+    private String localAndRemote(String value) {
+        Path values = tools.files().write("clusters.yaml", """
+                config:
+                  clusters:
+                    - {name: kv, discover: {kubernetes: {namespace: a, selector: app=kv}}}
+                    - {name: 7, discover: {kubernetes: {namespace: b, selector: app=kv}}}
+                    - {name: remote, discover: {kubernetes: {namespace: a, selector: app=kv, kubeconfig: remote.conf}}}
+                    - {name: vm, members: ["127.0.0.1:2379"]}
+                """);
+        return tools.template("single", "--values=" + values, "--set=guard.enabled=true," + value);
+    }
+
+    private static X509Certificate certificate(Path file) throws Exception {
+        try (InputStream pem = Files.newInputStream(file)) {
+            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
+        }
+    }
+
+    private static X509TrustManager trusting(Path ca) throws Exception {
+        KeyStore anchors = KeyStore.getInstance("PKCS12");
+        anchors.load(null, null);
+        anchors.setCertificateEntry("ca", certificate(ca));
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(anchors);
+        return (X509TrustManager) factory.getTrustManagers()[0];
+    }
+
     private static List<String> expressions(JsonNode webhook) {
         return webhook.at("/objectSelector/matchExpressions")
                 .valueStream()
@@ -226,7 +385,7 @@ class HelmChartIT {
     @CsvSource({
         "fleet.agnets=3, agnets",
         "fleet.replicas=4, must not exceed fleet.agents",
-        "fleet.tlsSecret=, exactly one of",
+        "fleet.insecurePlaintext=true, only one of",
         "config.agent.id=a, named after its pod",
         "config.clusters=, config.clusters is required",
         "config=quorumwatch.yaml, not a YAML mapping",
@@ -250,11 +409,17 @@ class HelmChartIT {
         String root = tools.files().path().toString();
         JsonNode volumes = KubeTools.find(manifests, "StatefulSet").at("/spec/template/spec/volumes");
         JsonNode container = container(manifests);
+        Map<String, JsonNode> secrets = KubeTools.parse(manifests).stream()
+                .filter(each -> each.path("kind").asText().equals("Secret"))
+                .collect(Collectors.toMap(each -> each.at("/metadata/name").asText(), each -> each.path("data")));
         for (JsonNode volume : volumes) {
             JsonNode mount =
                     named(container.path("volumeMounts"), volume.path("name").asText());
             Path directory = Files.createDirectories(
                     Path.of(root, mount.path("mountPath").asText()));
+            JsonNode rendered = secrets.get(
+                    volume.at(volume.has("projected") ? "/projected/sources/0/secret/name" : "/secret/secretName")
+                            .asText());
             if (volume.has("configMap")) {
                 for (Map.Entry<String, JsonNode> file :
                         KubeTools.find(manifests, "ConfigMap").path("data").properties()) {
@@ -262,9 +427,8 @@ class HelmChartIT {
                             directory.resolve(file.getKey()),
                             file.getValue().asText().replace("/etc/", root + "/etc/"));
                 }
-            } else if (volume.has("projected")) {
-                for (Map.Entry<String, JsonNode> file :
-                        KubeTools.find(manifests, "Secret").path("data").properties()) {
+            } else if (rendered != null) {
+                for (Map.Entry<String, JsonNode> file : rendered.properties()) {
                     Files.write(
                             directory.resolve(file.getKey()), file.getValue().binaryValue());
                 }
