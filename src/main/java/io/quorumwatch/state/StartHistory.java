@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Pod;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,6 +64,10 @@ public final class StartHistory {
     /** When a connection was accepted after a refusal; null once a scrape has succeeded. */
     private @Nullable Instant acceptedAt;
 
+    /** Whether the next start is the first in a pod that replaces a deleted one. */
+    private boolean awaitsNewPod;
+
+    private boolean podEvicted;
     private boolean booting;
     private boolean refusing;
     private boolean logFollowed;
@@ -77,6 +82,9 @@ public final class StartHistory {
 
         @Nullable
         Instant loggedAt;
+
+        /** It followed the deletion of a pod, or its own pod has been deleted since. */
+        boolean excused;
 
         boolean mayBePlanned;
         boolean failed;
@@ -111,14 +119,16 @@ public final class StartHistory {
     public void accept(MemberReading reading, WatchPlan plan) {
         Instant at = reading.answeredAt();
         ScrapeFailure failure = reading.failure();
+        for (MemberConfig member : plan.members()) {
+            if (member.pod() != null && member.name().equals(reading.member())) {
+                observe(member.pod());
+            }
+        }
         if (failure == null) {
             if (isReplacement(reading, plan)) {
                 beginWith(new Start(at, null, lastScrapedAt));
             } else if (reading.restarted()) {
                 scraped(at, false);
-            }
-            if (reading.restarted() || lastScrapedAt == null) {
-                notePod(reading, plan);
             }
             plannedStops.scraped(at, reading.restarted(), needsRepair(reading.signals(), plan));
             responded(at, reading.signals().isFalse(Signal.IN_GROUP));
@@ -152,17 +162,26 @@ public final class StartHistory {
                 && plan.catalogue().has("membership-list");
     }
 
-    /** A process that crashes restarts in the same pod. One in another pod follows a deletion. */
-    private void notePod(MemberReading reading, WatchPlan plan) {
-        String previous = podUid;
-        for (MemberConfig member : plan.members()) {
-            if (member.name().equals(reading.member()) && member.pod() != null) {
-                podUid = member.pod().uid();
+    /** A process that crashes restarts in the same pod. Another pod follows a deletion, unless the kubelet evicted the last one. */
+    void observe(Pod pod) {
+        if (pod.uid() != null && !pod.uid().equals(podUid)) {
+            if (podUid != null && !podEvicted) {
+                excuseDeletedPod();
             }
+            podUid = pod.uid();
+            podEvicted = false;
         }
-        if (previous != null && podUid != null && !previous.equals(podUid)) {
-            plannedStops.add(reading.answeredAt().minusNanos(1));
+        podEvicted |= pod.state() == Pod.State.EVICTED;
+    }
+
+    /** The new pod may run another revision, so earlier crashes say nothing about it. */
+    private void excuseDeletedPod() {
+        for (Start start : restarts) {
+            start.excused = true;
+            start.failed = false;
         }
+        acceptedAt = null;
+        awaitsNewPod = true;
     }
 
     private void beginWith(Start replacement) {
@@ -187,6 +206,7 @@ public final class StartHistory {
         knownSince = Objects.requireNonNullElse(knownSince, at);
         lastScrapedAt = at;
         booting = outsideGroup;
+        awaitsNewPod = false;
         refusing = false;
         acceptedAt = null;
     }
@@ -292,7 +312,9 @@ public final class StartHistory {
         if (restarts.size() > CAPACITY) {
             restarts.removeFirst();
         }
-        added.mayBePlanned = restarts.size() <= PLANNED_ALLOWANCE;
+        added.excused = awaitsNewPod;
+        awaitsNewPod = false;
+        added.mayBePlanned = restarts.stream().filter(start -> !start.excused).count() <= PLANNED_ALLOWANCE;
     }
 
     private Stream<Start> all() {
@@ -318,7 +340,7 @@ public final class StartHistory {
                 .orElse(null);
     }
 
-    /** The restarts within the window that followed no {@linkplain PlannedStops planned stop}, oldest first. */
+    /** The restarts within the window that followed no {@linkplain PlannedStops planned stop}, since a pod was last deleted. Oldest first. */
     public List<Instant> unplanned(Instant now) {
         if (restarts.isEmpty()) {
             return List.of();
@@ -330,7 +352,7 @@ public final class StartHistory {
             Instant at = start.at();
             boolean awaitsLog = logFollowed && start.loggedAt == null && now.isBefore(at.plus(LOG_DELAY));
             boolean planned = start.mayBePlanned && (awaitsLog || plannedStops.anyBetween(previous, at));
-            if (at.isAfter(now.minus(WINDOW)) && (start.failed || !planned)) {
+            if (at.isAfter(now.minus(WINDOW)) && (start.failed || !(planned || start.excused))) {
                 unplanned.add(at);
             }
             previous = at;

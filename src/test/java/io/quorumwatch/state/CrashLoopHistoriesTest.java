@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.config.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,12 @@ class CrashLoopHistoriesTest {
         FAILED_START,
         SHUTDOWN,
         REPAIR
+    }
+
+    private enum PodFate {
+        STAYS,
+        DELETED,
+        EVICTED
     }
 
     @Test
@@ -57,6 +64,72 @@ class CrashLoopHistoriesTest {
                         .isEqualTo(all.stream().filter(windowStart::isBefore).toList());
             }
         }
+    }
+
+    @Test
+    void countsCrashesAndEvictionsSinceAPodWasLastDeleted() {
+        for (int seed = 0; seed < 500; seed++) {
+            Random random = new Random(seed);
+            boolean logs = random.nextBoolean();
+            StartHistory history = running();
+            List<Instant> all = new ArrayList<>();
+            List<Instant> expected = new ArrayList<>();
+            List<Instant> failed = new ArrayList<>();
+            Instant at = START;
+            boolean up = true;
+            int uid = 0;
+            history.observe(pod(uid, Pod.State.RUNNING));
+            for (int step = 0; step < 30; step++) {
+                at = at.plusSeconds(20 + random.nextInt(random.nextInt(4) > 0 ? 60 : 1500));
+                PodFate fate = PodFate.values()[random.nextInt(PodFate.values().length)];
+                Restart restart = random.nextInt(4) == 0 ? Restart.FAILED_START : Restart.CRASH;
+                if (fate != PodFate.STAYS) {
+                    history.observe(pod(uid, fate == PodFate.EVICTED ? Pod.State.EVICTED : Pod.State.EXITED));
+                    if (random.nextBoolean()) {
+                        history.observe(new Pod("storage", null, null, Pod.State.DELETED, "", null));
+                    }
+                    uid++;
+                }
+                history.observe(pod(uid, Pod.State.RUNNING));
+                // A process that was up made its last response before its pod was replaced.
+                play(history, restart, at, up && fate == PodFate.STAYS, logs, random.nextBoolean());
+                up = restart != Restart.FAILED_START;
+
+                if (fate == PodFate.DELETED) {
+                    expected.clear();
+                    failed.clear();
+                }
+                if (fate != PodFate.DELETED || !up) {
+                    expected.add(at);
+                }
+                if (!up) {
+                    failed.add(at);
+                }
+                all.add(at);
+                Instant windowStart = at.minus(StartHistory.WINDOW);
+                List.of(all, expected, failed).forEach(times -> times.removeIf(each -> !each.isAfter(windowStart)));
+                assertThat(history.unplanned(at)).as("seed %d", seed).isEqualTo(expected);
+                assertThat(history.failed(at)).as("seed %d", seed).isEqualTo(failed.size());
+                assertThat(history.times()).as("seed %d", seed).isEqualTo(all);
+            }
+        }
+    }
+
+    @Test
+    void replacedPodsDoNotUseUpTheAllowanceForPlannedRestarts() {
+        StartHistory history = running();
+        history.observe(pod(0, Pod.State.RUNNING));
+        for (int uid = 1; uid <= 5; uid++) {
+            history.observe(pod(uid, Pod.State.RUNNING));
+            play(history, Restart.CRASH, START.plusSeconds(60L * uid), false, true, false);
+        }
+        play(history, Restart.SHUTDOWN, START.plusSeconds(400), true, true, false);
+
+        assertThat(history.unplanned(START.plusSeconds(410))).isEmpty();
+    }
+
+    private static Pod pod(int uid, Pod.State state) {
+        return new Pod("storage", String.valueOf(uid), null, state, "", null);
     }
 
     private static void play(
