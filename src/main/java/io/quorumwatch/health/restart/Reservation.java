@@ -4,7 +4,9 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +40,13 @@ public record Reservation(
         return cluster.equals(other.cluster) && !(member.equals(other.member) && holder.equals(other.holder));
     }
 
-    /** Whether the member has restarted since the reservation was made, and serves. */
+    /** Whether the member has restarted since the reservation was made, and serves, under its name or as a new pod. */
     public boolean isFulfilled(ClusterState state, Instant now) {
         ObservedMember observed = state.member(member);
-        if (observed == null || !state.serving(member, now).serves()) {
+        if (observed == null) {
+            return hasSuccessor(state, now);
+        }
+        if (!state.serving(member, now).serves()) {
             return false;
         }
         // The start time also shows a restart that happened before this agent watched the cluster.
@@ -55,6 +60,29 @@ public record Reservation(
     public String describe() {
         return holder + " has reserved the restart of " + member + " until " + until
                 + ", or until it has restarted and serves.";
+    }
+
+    /**
+     * Whether the pods that appeared since the reservation all serve. Discovery can drop a name before its successor serves or even
+     * exists, and a reservation stores no id that would say which of them it is.
+     */
+    private boolean hasSuccessor(ClusterState state, Instant now) {
+        List<ObservedMember> added = state.members().stream()
+                .filter(each -> each.config().pod() != null)
+                .filter(each -> Objects.requireNonNullElse(each.connectivity().firstScrapeAt(), Instant.MAX)
+                        .isAfter(from))
+                .toList();
+        if (added.isEmpty()
+                || !added.stream()
+                        .allMatch(each -> state.serving(each.name(), now).serves())) {
+            return false;
+        }
+        if (added.size() < state.members().size()) {
+            return true;
+        }
+        // To an agent that has started since, every pod is new.
+        return state.membership().voters().size() >= state.membership().votes()
+                && added.stream().anyMatch(each -> each.signals().get(Signal.START_TIME) > from.toEpochMilli() / 1e3);
     }
 
     /** The reservation under its JSON field names. */
