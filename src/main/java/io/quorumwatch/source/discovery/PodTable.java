@@ -26,6 +26,10 @@ final class PodTable implements PodSource.Table {
     private final KubernetesConfig config;
     private final TargetReader targets;
     private final SortedMap<String, Entry> pods = new TreeMap<>();
+
+    /** A StatefulSet deletes an evicted pod between two scrapes, so it is reported until its successor has more to show. */
+    private final Map<String, Pod> evicted = new HashMap<>();
+
     private boolean current;
     private @Nullable DiscoveryProblem failure;
 
@@ -48,6 +52,13 @@ final class PodTable implements PodSource.Table {
     @Override
     public boolean update(JsonNode json, boolean deleted) {
         PodObject pod = new PodObject(json, config.port());
+        Pod status = pod.status();
+        if (status.state() == State.EVICTED) {
+            evicted.keySet().removeIf(name -> evicted.size() > MemberMerge.MOST_MEMBERS);
+            evicted.put(pod.name(), status);
+        } else if (status.state() != State.STARTING) {
+            evicted.remove(pod.name());
+        }
         if (deleted || !pod.mayBeMember()) {
             return pods.remove(pod.name()) != null;
         }
@@ -55,7 +66,6 @@ final class PodTable implements PodSource.Table {
         if (pods.size() > MemberMerge.MOST_MEMBERS && !pods.containsKey(pod.name())) {
             return false;
         }
-        Pod status = pod.status();
         Entry entry = new Entry(status, member(pod, status.address()));
         return !entry.equals(pods.put(pod.name(), entry));
     }
@@ -81,6 +91,10 @@ final class PodTable implements PodSource.Table {
     /** Also describes a voter that the roster keeps although its pod is gone. */
     Pod pod(String name) {
         Entry entry = pods.get(name);
+        Pod ended = evicted.get(name);
+        if (current && ended != null && (entry == null || entry.pod().isAbsent())) {
+            return ended;
+        }
         if (entry == null) {
             return new Pod(config.namespace(), null, null, current ? State.DELETED : State.UNKNOWN, "", null);
         }

@@ -51,6 +51,21 @@ class PodTableTest {
     }
 
     @Test
+    void anEvictionIsReportedUntilTheSuccessorHasStarted() {
+        PodTable table = table("2379", null, List.of(POD));
+
+        assertThat(table.update(Pods.with(POD, "/status", "{phase: Failed, reason: Evicted}"), true))
+                .isTrue();
+        assertThat(table.pod("etcd-0").state()).isEqualTo(Pod.State.EVICTED);
+        ObjectNode successor = POD.deepCopy();
+        successor.putObject("status").put("phase", "Pending");
+        assertThat(table.update(successor, false)).isTrue();
+        assertThat(table.pod("etcd-0").state()).isEqualTo(Pod.State.EVICTED);
+        assertThat(table.update(POD, false)).isTrue();
+        assertThat(table.pod("etcd-0").state()).isEqualTo(Pod.State.RUNNING);
+    }
+
+    @Test
     void aPodWithoutADnsNameIsFoundByItsAddress() {
         ObjectNode pod = POD.deepCopy();
         pod.withObject("/spec").remove("subdomain");
