@@ -198,14 +198,12 @@ public final class GuardServer extends VerticleBase {
 
     /** Every refusal ends with a step that works. */
     private static String refusal(Removal removal, Outcome outcome) {
-        return "Removing %s is not safe%s now (%s). %s To override: kubectl annotate pod -n %s %1$s %s=true"
-                .formatted(
-                        removal.name(),
-                        outcome.cluster().isEmpty() ? "" : " for " + outcome.cluster(),
-                        outcome.decision().reason(),
-                        outcome.decision().messages().get(0),
-                        removal.namespace(),
-                        Workload.OVERRIDE);
+        return "Removing " + removal.name() + " is not safe"
+                + (outcome.cluster().isEmpty() ? "" : " for " + outcome.cluster())
+                + " now (" + outcome.decision().reason() + "). "
+                + outcome.decision().messages().get(0)
+                + " To override: kubectl annotate pod -n " + removal.namespace() + " " + removal.name() + " "
+                + Workload.OVERRIDE + "=true";
     }
 
     private void respond(RoutingContext request, String uid, Removal removal, Outcome outcome) {
