@@ -1,6 +1,6 @@
 # Generated: the conditions of each built-in profile, by which the chart selects its rules.
 agent: [watcher-paused, journal-unwritable, notifier-failing, config-reload-failed,
-  member-limit-exceeded]
+  member-limit-exceeded, guard-bypassed]
 consul: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,

@@ -415,6 +415,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: gRPC requests to the member are slow{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The 99th percentile latency of a unary gRPC method is above 0.15 seconds. This text quotes default thresholds; the cluster's may differ. Check disk latency and CPU on the member's host, and search the etcd log for 'took too long' to find expensive requests. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchGuardBypassed
+        expr: quorumwatch:condition_firing:alerting{condition="guard-bypassed"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the Kubernetes guard was bypassed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: In the last ten minutes, a serving pod was deleted without a review, or the webhook was called with a wrong token. /health/agent/guard says which. The guard may not be protecting the cluster. Pause drains and rollouts. Search the API server's log for `failing open`, and check the webhook's token and certificate. See /health/agent for details.
       - alert: QuorumwatchHistoryDiverging
         expr: quorumwatch:condition_firing:alerting{condition="history-diverging"}
         labels:
