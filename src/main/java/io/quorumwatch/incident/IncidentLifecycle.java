@@ -208,7 +208,7 @@ public final class IncidentLifecycle {
         }
         List<RankedCause> causes =
                 causes(finder.causes(firing.stream().map(conditions::asFired).toList(), now), now);
-        causes = caveats.addTo(causes, file.state(), file.verdicts()::all, now);
+        causes = caveats.addTo(causes, cause -> finder.restarts(cause, now), file.state(), file.verdicts()::all, now);
         Incident current = new Incident(
                 file.plan().watched(),
                 before == null ? Incident.idOf(file.plan().watched(), now) : before.id(),

@@ -1,5 +1,7 @@
 # The commands expect CONSUL_HTTP_ADDR to name a running server, with the usual TLS and token variables.
 
+restarts: none
+
 symptoms:
   connectivity: {conditions: [autopilot-unhealthy]}
 

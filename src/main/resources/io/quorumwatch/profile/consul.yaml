@@ -67,6 +67,8 @@ conditions:
   election-fruitless: off
   commit-frozen: off
 
+restarts: none
+
 rules:
   autopilot-unhealthy:
     concern: raft

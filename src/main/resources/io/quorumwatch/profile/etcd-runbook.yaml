@@ -1,6 +1,8 @@
 # The etcdctl commands expect ETCDCTL_ENDPOINTS to name one voter, with the usual TLS and authentication variables.
 # A member's data is moved only after the membership change has succeeded, so a refused change leaves it able to start again.
 
+restarts: none
+
 diagnoses:
   - io.quorumwatch.profile.etcd.OwnClusterDiagnosis
   - io.quorumwatch.profile.etcd.IdleLearnerDiagnosis
@@ -22,6 +24,7 @@ causes:
     before: member-stopped
     remedy:
       - if: [member.corruption-alarm, healthy-majority]
+        restarts: member
         backup: &backup >-
           Point etcdctl at {detail.healthy_member} and take a backup with `etcdctl snapshot save backup-$(date +%s).db`.
         destructive:
@@ -46,6 +49,7 @@ causes:
     data-at-risk: true
     remedy:
       - if: [member.revision-diverged, healthy-majority]
+        restarts: member
         backup: *backup
         destructive: [*compare, *replace, *rejoin]
       - step: [*keep-copies, *compare, "No healthy majority is confirmed, so any member may hold the only correct copy."]
@@ -70,6 +74,7 @@ causes:
             Disarming clears every alarm, so use this command, which refuses while CORRUPT is armed:
             `alarms=$(etcdctl alarm list) && ! echo "$alarms" | grep CORRUPT && etcdctl alarm disarm`.
       - if: [database-full]
+        restarts: any
         unless: &data-in-doubt [corruption-alarm, revision-diverged, quorum-lost, leader-absent]
         backup: &snapshot >-
           Point etcdctl at one voter and take a backup, outside etcd's volume, with `etcdctl snapshot save backup-$(date +%s).db`.
@@ -97,13 +102,14 @@ causes:
             Raise --quota-backend-bytes if the disks have room. Apply it to one member at a time, each only when
             `etcdctl get health` succeeds on all other voters.
           - Then disarm again.
-      - step: [*raise-quota, *disarm]
+      - {restarts: any, step: [*raise-quota, *disarm]}
   database-quota-low:
     summary: The database is close to its quota.
     when: [database-quota-low]
     data-at-risk: true
     remedy:
       - if: [database-quota-low]
+        restarts: any
         unless: *data-in-doubt
         backup: *snapshot
         destructive: [*compact, *check-space, *defragment, "If this frees too little, the quota is too small.", *raise-quota]
@@ -116,6 +122,7 @@ causes:
     before: wrong-group
     remedy:
       - if: [history-lost]
+        restarts: any
         backup: Unless this was intended, stop the clients that write and copy every member's data directory, old and new.
         destructive: >-
           On {host}, check that --data-dir is the original directory and is mounted (`findmnt`), and start all members on their original
@@ -179,6 +186,7 @@ causes:
     before: member-stopped
     remedy:
       - if: [healthy-majority]
+        restarts: member
         backup: >-
           {member} runs but has not joined as {detail.id}. {log:cluster id mismatch|rejected|error}, and compare its --initial-cluster and
           --initial-cluster-state with what member add printed. If the log shows a mismatch, stop {member} and keep a copy of its data
@@ -216,6 +224,7 @@ remedies:
     `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates`.
   wrong-group:
     - if: [healthy-majority]
+      restarts: member
       backup: *backup
       destructive:
         - >-
@@ -228,6 +237,7 @@ remedies:
   voter-not-started:
     # With two voters, every committed entry is on both, so the running one has all the data.
     - if: [quorum-lost, detail.votes=2]
+      restarts: member
       backup: >-
         Start the added member {detail.id} with the settings that member add printed; that restores the quorum. If it cannot be started,
         stop {member} and copy its data directory as a backup.
@@ -244,6 +254,7 @@ remedies:
     lists it.
   crash-loop.failed-starts:
     - if: [healthy-majority]
+      restarts: member
       backup: >-
         {log:no space left|tocommit|already been bootstrapped|panic|fatal}. For "no space left on device", free space on its disk (`df`); it
         then starts with its data. Only "tocommit is out of range" or "has already been bootstrapped" means that its data is gone; fix any

@@ -188,6 +188,8 @@ conditions:
   apply-stalled: {availability: affected}
 
 # Thresholds and pending periods follow the etcd mixin, except for file descriptors.
+restarts: none
+
 rules:
   proposals-failing: {value: {rate: proposals-failed, window: 1m}, above: proposals-failed-per-second}
   fsync-slow: {value: fsync-p99, above: fsync-seconds}

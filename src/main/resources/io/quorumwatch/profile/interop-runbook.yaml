@@ -1,3 +1,5 @@
+restarts: none
+
 causes:
   cross-safety-violated:
     summary: "The chain promoted a block with an invalid message instead of replacing it."

@@ -1,3 +1,5 @@
+restarts: none
+
 diagnoses:
   - io.quorumwatch.profile.mosaik.TicketDiagnosis
   - io.quorumwatch.profile.mosaik.RelayDiagnosis
@@ -56,13 +58,14 @@ causes:
     explains: [leader-multiple, rival-leader, leader-churn, history, progress, rounds]
     remedy:
       - if: [leader-multiple]
+        restarts: any
         backup: &check-first >-
           Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break Raft timing. Then check the
           network between them, because a split that outlasts the election timeout is usually a partition. Save the logs of all servers.
         destructive: &stop-minority >-
           As a last resort, send SIGTERM to the servers on the minority side and start them again. They rejoin as followers and lose what
           they committed alone.
-      - {if: [rival-leader], backup: *check-first, destructive: *stop-minority}
+      - {if: [rival-leader], restarts: any, backup: *check-first, destructive: *stop-minority}
       - *check-first
   wrong-group:
     explains: [attestation-refused, discovery-slow, server-registry-incomplete]
@@ -81,6 +84,7 @@ remedies:
   member-never-joined.absent: Start {member} on {host}, or correct the committee's size if it should not exist.
   attestation-expiring:
     - if: [detail.says]
+      restarts: any
       step: On {member}, {detail.says} ({detail.expires_at}). Restart that peer, which fetches a new quote.
     - >-
       The ticket of {member} is valid until {detail.expires_at}. {restart}, which fetches a new quote. Renew one member at a time, each

@@ -1,3 +1,5 @@
+restarts: none
+
 diagnoses:
   - io.quorumwatch.profile.netsy.NodeDiagnosis
   - io.quorumwatch.profile.netsy.DegradedDiagnosis
@@ -127,6 +129,7 @@ causes:
     log-events: [primary-election-failed, primary-election]
     remedy:
       - if: [member-degraded]
+        restarts: any
         step: Only a healthy node can become Primary. Restart the degraded nodes one at a time, each only when the previous one is healthy.
       - >-
         Read the error field of election_failed in the log of the Elector; the reason field is always contact_failure. Check that the

@@ -68,6 +68,8 @@ conditions:
   election-fruitless: off
   commit-frozen: off
 
+restarts: none
+
 rules:
   autopilot-unhealthy:
     concern: raft

@@ -1,5 +1,7 @@
 # The patronictl commands expect PATRONICTL_CONFIG_FILE to name a node's configuration.
 
+restarts: none
+
 symptoms:
   connectivity: {conditions: [replica-not-streaming]}
   progress: {conditions: [sync-standby-missing]}
@@ -60,6 +62,7 @@ remedies:
   network-partition: >-
     Check the network between the {detail.sides}, and from each node to the DCS. Patroni reconnects them by itself. Do not promote a node
     with pg_ctl, because that can give two primaries.
+  # Fencing must not wait for restart advice, so it declares no restart.
   split-brain-risk.note: >-
     PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there with
     `curl -fsS -m 5 NEW_PRIMARY_API/primary && pg_ctl stop -m fast -D DATA_DIR`, which does nothing unless the new primary holds the leader

@@ -155,6 +155,8 @@ conditions:
   history-rewritten: off
   history-diverging: off
 
+restarts: none
+
 rules:
   postgres-stopped:
     value: in-group

@@ -1,5 +1,7 @@
 # The commands expect VAULT_ADDR to name an unsealed node, with the usual TLS and token variables.
 
+restarts: none
+
 symptoms:
   connectivity: {conditions: [autopilot-unhealthy]}
 
@@ -22,6 +24,7 @@ remedies:
     write back every value that it shows. Stop if the read fails.
   node-removed:
     - if: [member.node-removed, healthy-majority]
+      restarts: member
       backup:
         - &retired "{member} was removed and cannot be unsealed. If that was intended, stop it and take it out of the agent's configuration."
         - >-

@@ -95,6 +95,8 @@ conditions:
   # node-sealed is more specific.
   member-booting: off
 
+restarts: none
+
 rules:
   node-sealed:
     value: in-group

@@ -1,3 +1,5 @@
+restarts: none
+
 diagnoses:
   - io.quorumwatch.profile.mosaik.ClientDiagnosis
   - io.quorumwatch.profile.mosaik.RoundDiagnosis
@@ -30,11 +32,13 @@ causes:
     summary: The committee is healthy, but too few clients take part in rounds.
     explains: [clients-missing, commit-frozen, rounds]
     before: election-unsettled
-    remedy: >-
-      Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS (now {parameter.min-participants}). It is part of the state
-      machine's signature, so every server needs the same value: servers with different values do not bond, and no round finalizes until
-      the last one has restarted. Restart them one at a time, each only when the previous one runs again. To count the clients,
-      {metric:zipnet_client_registry_size}. If enough are running, check that they reach the aggregator.
+    remedy:
+      restarts: any
+      step: >-
+        Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS (now {parameter.min-participants}). It is part of the state
+        machine's signature, so every server needs the same value: servers with different values do not bond, and no round finalizes until
+        the last one has restarted. Restart them one at a time, each only when the previous one runs again. To count the clients,
+        {metric:zipnet_client_registry_size}. If enough are running, check that they reach the aggregator.
   client-bundles-not-replicated:
     summary: Clients are running, but their bundles are not in the committee's ClientRegistry.
     explains: [clients-missing, commit-frozen, rounds]
@@ -44,10 +48,12 @@ causes:
   server-bundle-missing:
     summary: A committee server has not published its bundle to the ServerRegistry.
     explains: [server-registry-incomplete, commit-frozen, rounds]
-    remedy: >-
-      Restart the server whose bundle is missing; it publishes the bundle at startup. The metrics do not identify it, so if the logs do not
-      either, restart the servers one at a time until zipnet_server_registry_size equals the committee size, each only when the
-      previous one is bonded again.
+    remedy:
+      restarts: any
+      step: >-
+        Restart the server whose bundle is missing; it publishes the bundle at startup. The metrics do not identify it, so if the logs do not
+        either, restart the servers one at a time until zipnet_server_registry_size equals the committee size, each only when the
+        previous one is bonded again.
   aggregate-missing:
     summary: Rounds open, but no aggregate reaches the committee.
     explains: [rounds]

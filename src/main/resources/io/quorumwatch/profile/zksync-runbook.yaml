@@ -1,3 +1,5 @@
+restarts: none
+
 symptoms:
   progress: {conditions: [chain-unavailable], roles: [external, main]}
 causes:

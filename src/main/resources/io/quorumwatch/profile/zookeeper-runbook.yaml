@@ -1,3 +1,5 @@
+restarts: none
+
 causes:
   digest-mismatch:
     summary: The data of a server differs from the leader's.

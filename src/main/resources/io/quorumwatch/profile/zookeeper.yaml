@@ -94,6 +94,8 @@ conditions:
   history-rewritten: off
   history-diverging: off
 
+restarts: none
+
 rules:
   fsync-slow:
     value: {ratio: [{rate: fsync-milliseconds}, {rate: fsyncs}]}

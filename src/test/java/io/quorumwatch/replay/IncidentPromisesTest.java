@@ -141,9 +141,8 @@ class IncidentPromisesTest {
         }
         ClusterSnapshot cluster = ledger.snapshot(incident.at());
         for (String member : cluster.members().keySet()) {
-            Pattern recommends = Pattern.compile("(?i)(?<!not )restart " + Pattern.quote(member) + "[ .,;]");
             for (RankedCause cause : incident.causes()) {
-                if (recommends.matcher(cause.next()).find()
+                if (RestartWording.stops(cause.next(), member)
                         && !RestartAdvice.of(cluster, member, incident.at()).safe()) {
                     assertThat(cause.next())
                             .as(incident.id())

@@ -9,7 +9,8 @@ import java.util.List;
  * @param unless preconditions of which none may be observed
  * @param template the text; for a destructive step it starts with the backup
  */
-public record Remedy(List<String> requires, List<String> unless, String template, boolean destructive) {
+public record Remedy(
+        List<String> requires, List<String> unless, String template, boolean destructive, Restarts restarts) {
 
     /** Precondition: a majority of the voters, not counting this member, is healthy and holds the data. */
     public static final String HEALTHY_MAJORITY = "healthy-majority";
@@ -17,6 +18,10 @@ public record Remedy(List<String> requires, List<String> unless, String template
     public Remedy {
         requires = List.copyOf(requires);
         unless = List.copyOf(unless);
+    }
+
+    public Remedy(List<String> requires, List<String> unless, String template, boolean destructive) {
+        this(requires, unless, template, destructive, Restarts.UNDECLARED);
     }
 
     public boolean isConditional() {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Parses one remedy: a text, or a list of alternatives of which the first that applies is used. */
-record RemedyParser(Catalogue catalogue) {
+record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
 
     static final String STOP_ON_ERROR = " Continue only if the backup succeeded, and stop at any unexpected error. ";
 
@@ -21,17 +21,22 @@ record RemedyParser(Catalogue catalogue) {
         return alternatives;
     }
 
+    Remedy plain(String template) {
+        return new Remedy(List.of(), List.of(), template, false, fileDefault.forStep(template));
+    }
+
     private Remedy alternative(ProfileNode node) {
         if (!node.isMap()) {
-            return new Remedy(List.of(), List.of(), StepTemplate.read(node, catalogue.declaredLimits()), false);
+            return plain(StepTemplate.read(node, catalogue.declaredLimits()));
         }
         List<String> requires = preconditions(node.get("if"));
         List<String> unless = preconditions(node.get("unless"));
         if (!node.has("destructive") && !node.has("backup")) {
-            node.allowOnly("if", "unless", "step", "backup", "destructive");
-            return new Remedy(requires, unless, text(node.get("step")), false);
+            node.allowOnly("if", "unless", "step", "backup", "destructive", Restarts.KEY);
+            String step = text(node.get("step"));
+            return new Remedy(requires, unless, step, false, Restarts.declaredBy(node, fileDefault.forStep(step)));
         }
-        node.allowOnly("if", "unless", "backup", "destructive");
+        node.allowOnly("if", "unless", "backup", "destructive", Restarts.KEY);
         if (requires.stream().allMatch(precondition -> precondition.startsWith("role="))) {
             throw node.invalid(
                     "destructive step without an observed precondition",
@@ -40,8 +45,8 @@ record RemedyParser(Catalogue catalogue) {
         if (!node.has("backup")) {
             throw node.invalid("destructive step without a backup", "a backup step to run first");
         }
-        return new Remedy(
-                requires, unless, text(node.get("backup")) + STOP_ON_ERROR + text(node.get("destructive")), true);
+        String steps = text(node.get("backup")) + STOP_ON_ERROR + text(node.get("destructive"));
+        return new Remedy(requires, unless, steps, true, Restarts.declaredBy(node, fileDefault.forStep(steps)));
     }
 
     /** A list of texts is joined, so that steps can share a command through YAML anchors. */

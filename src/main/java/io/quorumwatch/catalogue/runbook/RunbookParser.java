@@ -27,7 +27,6 @@ final class RunbookParser {
     private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]{0,63}");
 
     private final Catalogue catalogue;
-    private final RemedyParser remedyParser;
     private final Set<String> conditions;
     private final Map<String, Set<String>> groups = new HashMap<>();
     private final Map<String, Set<String>> groupRoles = new HashMap<>();
@@ -35,9 +34,11 @@ final class RunbookParser {
     private final List<String> order = new ArrayList<>();
     private final Map<String, List<Remedy>> remedies = new HashMap<>();
 
+    /** The parser of the file that gave each rule its remedy. */
+    private final Map<String, RemedyParser> ruleParsers = new HashMap<>();
+
     private RunbookParser(Catalogue catalogue) {
         this.catalogue = catalogue;
-        remedyParser = new RemedyParser(catalogue);
         conditions = catalogue.conditions().stream().map(ConditionSpec::key).collect(Collectors.toSet());
     }
 
@@ -50,8 +51,16 @@ final class RunbookParser {
         files.addAll(catalogue.runbook());
         files.forEach(file -> file.get("symptoms").entries().forEach(this::addGroup));
         for (ProfileNode file : files) {
-            file.get("causes").entries().forEach(this::addCause);
-            file.get("remedies").entries().forEach(this::addRemedy);
+            RemedyParser parser = new RemedyParser(catalogue, Restarts.declaredBy(file, Restarts.UNDECLARED));
+            file.get("causes").entries().forEach((key, node) -> addCause(key, node, parser));
+            file.get("remedies").entries().forEach((key, node) -> addRemedy(key, node, parser));
+            for (String section : List.of("conditions", "rules")) {
+                file.get(section).entries().forEach((key, node) -> {
+                    if (node.isMap() && node.has("remedy")) {
+                        ruleParsers.put(key, parser);
+                    }
+                });
+            }
         }
         catalogue.conditions().forEach(condition -> addRule(catalogue.entry(condition.key())));
         files.forEach(file -> file.get("causes").entries().forEach(this::requireRemedy));
@@ -79,7 +88,7 @@ final class RunbookParser {
                 .addAll(node.get("roles").texts());
     }
 
-    private void addCause(String key, ProfileNode node) {
+    private void addCause(String key, ProfileNode node, RemedyParser parser) {
         node.allowOnly(
                 "summary",
                 "when",
@@ -105,7 +114,7 @@ final class RunbookParser {
             order.add(order.indexOf(node.get("before").oneOf(order, "cause")), key);
         }
         if (node.has("remedy")) {
-            addRemedy(key, node.get("remedy"));
+            addRemedy(key, node.get("remedy"), parser);
         }
     }
 
@@ -137,7 +146,7 @@ final class RunbookParser {
                 node.has("log-events") ? node.get("log-events").texts() : base.logEvents());
     }
 
-    private void addRemedy(String key, ProfileNode node) {
+    private void addRemedy(String key, ProfileNode node, RemedyParser parser) {
         Set<String> known = new HashSet<>(conditions);
         known.addAll(order);
         known.add(Runbook.RESTART_WARNING);
@@ -145,7 +154,7 @@ final class RunbookParser {
         if (!known.contains(owner)) {
             throw node.unknown("cause or condition", owner, known);
         }
-        remedies.put(key, remedyParser.parse(key, node));
+        remedies.put(key, parser.parse(key, node));
     }
 
     /** A rule that explains other conditions is a cause under its own key. */
@@ -153,7 +162,8 @@ final class RunbookParser {
         String key = rule.spec().key();
         String remedy = rule.remedy();
         if (remedy != null && (!remedies.containsKey(key) || rule.spec() instanceof Condition)) {
-            remedies.put(key, List.of(new Remedy(List.of(), List.of(), remedy.strip(), false)));
+            RemedyParser parser = ruleParsers.getOrDefault(key, new RemedyParser(catalogue, Restarts.UNDECLARED));
+            remedies.put(key, List.of(parser.plain(remedy.strip())));
         }
         if (!rule.explains().isEmpty()) {
             CauseSpec base = causes.getOrDefault(key, CauseSpec.named(key, rule.summary()));

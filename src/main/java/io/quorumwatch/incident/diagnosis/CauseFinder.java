@@ -39,6 +39,7 @@ public final class CauseFinder {
     private Instant restoredUntil = Instant.MIN;
     private Set<String> advice = Set.of();
     private boolean adviceChanged;
+    private Map<String, List<List<String>>> restarts = Map.of();
 
     public CauseFinder(CaseFile file) {
         this.file = file;
@@ -95,7 +96,15 @@ public final class CauseFinder {
         List<RankedCause> causes = report.open(ranking, leading, firing);
         adviceChanged = !advice.isEmpty() && !advice.equals(report.templates());
         advice = report.templates();
+        restarts = report.restarts();
         return causes;
+    }
+
+    /** The restarts that a cause recommends, each as the members to choose from. A restored step already has its caveat. */
+    public List<List<String>> restarts(RankedCause cause, Instant now) {
+        return restarts.containsKey(cause.next())
+                ? restarts.get(cause.next())
+                : NotReadyCause.restarts(cause, file, now);
     }
 
     /** Whether the last review chose other remedies than the one before. Changing values within a step do not count. */

@@ -17,6 +17,7 @@ import io.quorumwatch.incident.diagnosis.Candidate.Status;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,19 +26,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns the candidates of one review into ranked causes, each with a next step that fits the present. */
 final class CauseReport {
 
-    private static final Pattern RESTART = Pattern.compile("(?i)(?=restart)(?<!not |scheduled |-)\\brestart\\b");
-
     private final CaseFile file;
     private final CauseHistory history;
     private final Instant now;
     private final StepRenderer renderer;
+    private final Map<String, List<List<String>>> restarts = new HashMap<>();
 
     /** Candidates with the same key are reported as one cause with several subjects. */
     private record GroupKey(String cause, Likelihood likelihood, boolean recovered, boolean voter) {}
@@ -53,20 +52,31 @@ final class CauseReport {
         return report(ranking, group -> {
             boolean recovered = group.get(0).status() == Status.RECOVERED;
             String step = recovered ? afterRecovery(group, ranking, firing) : steps(group);
-            Set<String> text = new LinkedHashSet<>();
-            if (RESTART.matcher(step).find()) {
-                text.add(renderer.optional(
-                        new Step(Runbook.RESTART_WARNING, group.get(0).step().member(), Map.of())));
-            }
-            text.add(step);
+            Set<String> text = new LinkedHashSet<>(List.of(step));
             for (Verdict verdict : firing) {
                 if (!recovered && group.contains(leading.get(verdict.topic()))) {
                     text.add(renderer.optional(Step.about(verdict.condition() + Runbook.NOTE, verdict)));
                 }
             }
             text.remove("");
-            return String.join(" ", text);
+            List<List<String>> recommended = renderer.takeRestarts();
+            String next = (recommended.isEmpty() ? "" : restartWarning(group.get(0))) + String.join(" ", text);
+            restarts.computeIfAbsent(next, key -> new ArrayList<>()).addAll(recommended);
+            return next;
         });
+    }
+
+    private String restartWarning(Candidate candidate) {
+        String warning = renderer.optional(
+                new Step(Runbook.RESTART_WARNING, candidate.step().member(), Map.of()));
+        // The warning itself recommends nothing.
+        List<List<String>> unused = renderer.takeRestarts();
+        return warning.isEmpty() ? "" : warning + " ";
+    }
+
+    /** The restarts that each next step of {@link #open} recommends. */
+    Map<String, List<List<String>>> restarts() {
+        return restarts;
     }
 
     List<RankedCause> resolved(List<Candidate> ranking) {
@@ -165,11 +175,12 @@ final class CauseReport {
             String first = renderer.render(alike.get(0).step());
             List<String> others = alike.stream()
                     .skip(1)
-                    .filter(other -> !renderer.render(other.step()).equals(first))
+                    .filter(other -> !remedy.destructive()
+                            && !renderer.render(other.step()).equals(first))
                     .flatMap(CauseReport::subjects)
                     .toList();
             steps.add(
-                    others.isEmpty() || remedy.destructive()
+                    others.isEmpty()
                             ? first
                             : first + (first.endsWith(".") ? "" : ".") + " The same applies to " + Fact.list(others)
                                     + ".");

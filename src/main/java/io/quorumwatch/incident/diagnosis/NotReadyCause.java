@@ -59,6 +59,20 @@ public final class NotReadyCause {
         return causes;
     }
 
+    /** The restarts that the cause recommends, if this class added it. */
+    static List<List<String>> restarts(RankedCause cause, CaseFile file, Instant now) {
+        if (!cause.cause().equals(KEY)) {
+            return List.of();
+        }
+        StepRenderer renderer = new StepRenderer(file, now);
+        String unused = renderer.render(step(cause.recovered()));
+        return renderer.takeRestarts();
+    }
+
+    private static Step step(boolean recovered) {
+        return Step.of(recovered ? KEY + Runbook.RECOVERED : KEY);
+    }
+
     /** A member that is down also explains why the others' state is stale. */
     private static boolean explainsOutage(
             RankedCause cause, List<IncidentCondition> conditions, Map<String, String> reasons) {
@@ -91,7 +105,7 @@ public final class NotReadyCause {
         List<String> facts = new ArrayList<>(List.of("not ready since " + Fact.time(condition.since())));
         reasons.forEach((component, reason) -> facts.add(component + " is not ready: " + reason));
         boolean recovered = reasons.isEmpty();
-        String step = new StepRenderer(file, now).render(Step.of(recovered ? KEY + Runbook.RECOVERED : KEY));
+        String step = new StepRenderer(file, now).render(step(recovered));
         return new RankedCause(
                 KEY, Likelihood.LIKELY, List.of(), facts, List.of(), List.of(), step, List.of(KEY), recovered);
     }

@@ -8,12 +8,15 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Selects the alternative of a remedy whose preconditions hold now, and fills in its placeholders. */
@@ -22,6 +25,7 @@ final class StepRenderer {
     private final CaseFile file;
     private final Preconditions preconditions;
     private final Set<String> templates = new HashSet<>();
+    private final List<List<String>> restarts = new ArrayList<>();
 
     StepRenderer(CaseFile file, Instant now) {
         this.file = file;
@@ -48,6 +52,13 @@ final class StepRenderer {
     /** The templates rendered so far. */
     Set<String> templates() {
         return templates;
+    }
+
+    /** Returns and forgets the restarts that the steps rendered so far recommend, each as the members to choose from. */
+    List<List<String>> takeRestarts() {
+        List<List<String>> taken = List.copyOf(restarts);
+        restarts.clear();
+        return taken;
     }
 
     /** Whether the text could have been rendered from a destructive remedy. */
@@ -88,6 +99,25 @@ final class StepRenderer {
                     .map(MemberReading::identity)
                     .ifPresent(id -> details.put("identity", id));
         }
-        return new StepTemplate(file.plan(), member, leader, details).render(step.remedy(), remedy.template());
+        String text = new StepTemplate(file.plan(), member, leader, details).render(step.remedy(), remedy.template());
+        restarts.addAll(restarts(remedy, member.name(), text));
+        return text;
+    }
+
+    private List<List<String>> restarts(Remedy remedy, String member, String text) {
+        Stream<String> names = file.members().stream().map(MemberCase::name);
+        Predicate<String> named =
+                name -> text.contains(name) && text.matches("(?s).*(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-]).*");
+        var voters = file.state().membership().voters();
+        return switch (remedy.restarts()) {
+            case NONE -> List.of();
+            case MEMBER -> List.of(List.of(member));
+            case ANY -> List.of(names.filter(voters::contains).toList());
+            case NAMED -> names.filter(named).map(List::of).toList();
+            case UNDECLARED ->
+                Stream.concat(Stream.of(member), names.filter(named))
+                        .map(List::of)
+                        .toList();
+        };
     }
 }

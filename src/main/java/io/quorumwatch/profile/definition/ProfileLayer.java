@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 public record ProfileLayer(
         String name, ProfileNode root, @Nullable ProfileNode included) {
 
-    private static final List<String> RUNBOOK_KEYS =
-            List.of("causes", "remedies", "diagnoses", "symptoms", "restart-advice", "charts", "checks");
-
     public ProfileLayer {
         root.allowOnly(
                 "name",
@@ -52,6 +49,7 @@ public record ProfileLayer(
                 "remedies",
                 "diagnoses",
                 "symptoms",
+                "restarts",
                 "restart-advice");
     }
 
@@ -60,10 +58,9 @@ public record ProfileLayer(
         this(name, root, null);
     }
 
-    /** The inline runbook sections, then the included file. */
+    /** The files that can have runbook sections: this one, then the included one. */
     List<ProfileNode> runbook() {
-        ProfileNode inline = root.select(RUNBOOK_KEYS);
-        return included == null ? List.of(inline) : List.of(inline, included);
+        return included == null ? List.of(root) : List.of(root, included);
     }
 
     /** Returns the files that this one extends, base first, followed by this one. {@code resolve} looks up an {@code extends} value. */

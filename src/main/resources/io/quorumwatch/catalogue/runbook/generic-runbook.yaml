@@ -1,5 +1,7 @@
 # The causes and remedies of every profile. Profiles add to them and override them; see src/docs/runbooks.md.
 
+restarts: none
+
 symptoms:
   connectivity: {conditions: [bond-missing, partition, bond-flapping, quorum-lost, quorum-margin]}
   leadership: {conditions: [leader-absent, leader-multiple, leader-churn, election-fruitless]}
@@ -103,6 +105,7 @@ causes:
     summary: A member accepts connections but does not respond, or responds but makes no progress.
     explains: [member-down, member-hung, member-degraded, connections-failing, split-brain-risk, watcher-blind, connectivity, leadership, history, progress, rounds]
     remedy:
+      # Fencing must not wait for restart advice, so it declares no restart.
       - if: [split-brain-risk]
         step: &fence >-
           {member} was the {term:leader} and may still accept writes. Keep clients away from it, or power off {host}, until it has rejoined
@@ -134,9 +137,11 @@ causes:
   split-at-start:
     summary: The members did not all connect when they started, and may have elected several leaders.
     explains: [connectivity, leadership, history, progress, rounds]
-    remedy: >-
-      Wait one minute for the members to connect. If the {term:cluster} still makes no progress, restart them one at a time, each only when
-      the previous one responds again.
+    remedy:
+      restarts: any
+      step: >-
+        Wait one minute for the members to connect. If the {term:cluster} still makes no progress, restart them one at a time, each only when
+        the previous one responds again.
   network-partition:
     summary: The members respond to the agent but are split into groups that cannot reach each other.
     explains: [member-degraded, connectivity, leadership, history, progress, rounds]
@@ -237,11 +242,14 @@ remedies:
   member-never-joined.silent: "{process-state}. If it is not running, start {member}."
   split-at-start.rivals:
     - if: [leader-multiple]
+      restarts: named
       backup: Wait one minute for one {term:leader} to step down. If none does, save the logs and data of both sides.
       destructive: Then restart {detail.leader} (SIGTERM). Entries that only its side committed are lost.
     - Check that one {term:leader} steps down within a minute.
-  split-at-start.stuck: >-
-    Restart the members one at a time, each only when the previous one responds again. The {term:cluster} started split and has not recovered.
+  split-at-start.stuck:
+    restarts: any
+    step: >-
+      Restart the members one at a time, each only when the previous one responds again. The {term:cluster} started split and has not recovered.
   member-starved.hidden: >-
     Run `curl -m 5 {url}` on {host}. If it responds at once, a firewall or route is blocking the agent from the port of that `metrics` URL. Otherwise check whether {member}
     is short of CPU or memory (`top`, `vmstat 1`, `dmesg | tail`).

@@ -1,0 +1,31 @@
+package io.quorumwatch.catalogue.runbook;
+
+import io.quorumwatch.catalogue.ProfileNode;
+import java.util.Map;
+
+/** Whom a step tells the operator to restart or stop, as its {@code restarts} key declares. */
+public enum Restarts {
+    NONE,
+    /** The step's {@code {member}}. */
+    MEMBER,
+    /** Voters of the operator's choice, or all in turn. */
+    ANY,
+    /** Every member that the finished text names. */
+    NAMED,
+    /** It may restart its {@code {member}}, and any other member that it names. */
+    UNDECLARED;
+
+    static final String KEY = "restarts";
+
+    /** The declaration of a step, or of a whole file. */
+    static Restarts declaredBy(ProfileNode node, Restarts otherwise) {
+        return node.isMap() && node.has(KEY)
+                ? node.get(KEY).oneOf(Map.of("none", NONE, "member", MEMBER, "any", ANY, "named", NAMED))
+                : otherwise;
+    }
+
+    /** Applies this default of a file to one of its steps. The placeholder {@code {restart}} is a declaration too. */
+    Restarts forStep(String template) {
+        return this != UNDECLARED && template.contains("{restart}") ? MEMBER : this;
+    }
+}
