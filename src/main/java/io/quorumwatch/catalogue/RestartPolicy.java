@@ -15,16 +15,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ignored conditions that never block a restart
  * @param settings the name of the setting behind each signal that an approval must not do without
+ * @param needsDcs signals of which any above 0 means that another member can take over only through the cluster's DCS
  */
 public record RestartPolicy(
         Set<String> ignored,
         List<Refusal> refusals,
         List<Repair> repairs,
         List<Warning> warnings,
-        Map<Signal, String> settings) {
+        Map<Signal, String> settings,
+        Set<String> needsDcs) {
 
     private static final List<Signal> SETTINGS =
             List.of(Signal.CAN_LEAD, Signal.CONFIRMATIONS_NEEDED, Signal.CAN_CONFIRM, Signal.FOLLOWERS);
+
+    /** A policy without a DCS. */
+    public RestartPolicy(
+            Set<String> ignored,
+            List<Refusal> refusals,
+            List<Repair> repairs,
+            List<Warning> warnings,
+            Map<Signal, String> settings) {
+        this(ignored, refusals, repairs, warnings, settings, Set.of());
+    }
 
     /** A policy without settings. */
     public RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Repair> repairs, List<Warning> warnings) {
@@ -89,13 +101,15 @@ public record RestartPolicy(
 
     private static RestartPolicy parse(Catalogue catalogue) {
         Set<String> ignored = new HashSet<>();
+        Set<String> needsDcs = new HashSet<>();
         List<Refusal> refusals = new ArrayList<>();
         List<Repair> repairs = new ArrayList<>();
         List<Warning> warnings = new ArrayList<>();
         Map<Signal, String> settings = new EnumMap<>(Signal.class);
         for (ProfileNode file : catalogue.runbook()) {
             ProfileNode section = file.get("restart-advice");
-            section.allowOnly("ignore", "refuse", "repair", "warn", "settings");
+            section.allowOnly("ignore", "refuse", "repair", "warn", "settings", "needs-dcs");
+            section.get("needs-dcs").items().forEach(item -> needsDcs.add(signal(item, catalogue)));
             ProfileNode named = section.get("settings");
             named.allowOnly(SETTINGS.stream().map(Signal::word).toArray(String[]::new));
             for (Signal signal : SETTINGS) {
@@ -139,7 +153,8 @@ public record RestartPolicy(
                 List.copyOf(refusals),
                 List.copyOf(repairs),
                 List.copyOf(warnings),
-                Map.copyOf(settings));
+                Map.copyOf(settings),
+                Set.copyOf(needsDcs));
     }
 
     private static Threshold threshold(ProfileNode node, Catalogue catalogue) {

@@ -2,11 +2,13 @@ package io.quorumwatch.config;
 
 import io.quorumwatch.config.ClusterOptions.WriteCheck;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
+import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.MemberConfig.Access;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +30,9 @@ final class ClusterReader {
     private final ClusterOptions defaults;
 
     private final Names names = new Names(Set.of(ClusterConfig.AGENT));
+
+    /** The parameters that name another cluster, which may come later in the file, each with the name of its own cluster. */
+    private final Map<Setting, String> references = new LinkedHashMap<>();
 
     ClusterReader(ConfigVocabulary vocabulary, FilePaths files, ClusterOptions defaults) {
         this.vocabulary = vocabulary;
@@ -52,6 +57,17 @@ final class ClusterReader {
                 read.add(cluster);
             }
         }
+        references.forEach((setting, own) -> {
+            List<String> others = read.stream()
+                    .map(ClusterConfig::name)
+                    .filter(name -> !name.equals(own))
+                    .toList();
+            String name = setting.characters();
+            // A cluster that could not be read has its own error, and may be the one that is meant.
+            if (read.size() == items.size() && !others.contains(name)) {
+                setting.refuse(OneLine.quoted(name), "the name of another cluster here", NearestWord.of(name, others));
+            }
+        });
         return read;
     }
 
@@ -71,6 +87,11 @@ final class ClusterReader {
         ClusterOptions options = options(section);
         Section parameterSection = section.section("parameters");
         Parameters parameters = terms == null ? Parameters.NONE : ParametersReader.read(parameterSection, terms);
+        for (String key : parameters.values().keySet()) {
+            if (name != null && terms != null && terms.parameters().get(key) == ParameterType.CLUSTER) {
+                references.put(parameterSection.find(key), name);
+            }
+        }
         Section thresholdSection = section.section("thresholds");
         // The valid keys depend on the profile, so without one every complaint could be false.
         Map<String, ThresholdOverride> thresholds = profile == null

@@ -49,7 +49,8 @@ public interface ConfigVocabulary {
         DURATION,
         NUMBER,
         NUMBERS,
-        TEXT
+        TEXT,
+        CLUSTER
     }
 
     /**

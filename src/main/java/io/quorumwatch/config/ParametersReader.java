@@ -51,7 +51,7 @@ final class ParametersReader {
                         .map(item -> item.wholeNumber(1, Long.MAX_VALUE))
                         .filter(Objects::nonNull)
                         .toList();
-            case TEXT -> setting.text();
+            case TEXT, CLUSTER -> setting.text();
         };
     }
 

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
@@ -14,8 +15,10 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.StandingVerdicts;
+import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.BlindSpots;
+import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.incident.diagnosis.CauseFinder;
 import io.quorumwatch.incident.diagnosis.NotReadyCause;
@@ -50,6 +53,7 @@ public final class IncidentLifecycle {
     private CauseFinder finder;
     private RestartCaveats caveats = new RestartCaveats();
     private Readiness readiness = Readiness.UNKNOWN;
+    private DcsHealth dcs = DcsHealth.UNKNOWN;
     private @Nullable Incident open;
     private boolean evidenceChanged;
     private boolean urgent;
@@ -136,6 +140,14 @@ public final class IncidentLifecycle {
         urgent |= file.hear(verdict);
     }
 
+    /** Takes the readiness of the cluster, and the health of its DCS, from this agent's own report. */
+    public void accept(HealthReport report) {
+        accept(Readiness.of(report, file.plan().watched()));
+        // In a fleet, restart advice also knows a DCS that other agents watch, so a step cannot say that it refuses.
+        DcsHealth own = DcsHealth.in(report);
+        dcs = name -> Aggregate.partOf(report, name).isEmpty() ? null : own.doubt(name);
+    }
+
     public void accept(Readiness next) {
         urgent |= next.ready() != readiness.ready();
         readiness = next;
@@ -208,7 +220,8 @@ public final class IncidentLifecycle {
         }
         List<RankedCause> causes =
                 causes(finder.causes(firing.stream().map(conditions::asFired).toList(), now), now);
-        causes = caveats.addTo(causes, cause -> finder.restarts(cause, now), file.state(), file.verdicts()::all, now);
+        causes = caveats.addTo(
+                causes, cause -> finder.restarts(cause, now), file.state(), file.verdicts()::all, dcs, now);
         Incident current = new Incident(
                 file.plan().watched(),
                 before == null ? Incident.idOf(file.plan().watched(), now) : before.id(),

@@ -108,7 +108,7 @@ final class TrackedCluster {
     }
 
     void accept(HealthReport report) {
-        lifecycle.accept(Readiness.of(report, plan.watched()));
+        lifecycle.accept(report);
         signalIfUrgent();
     }
 

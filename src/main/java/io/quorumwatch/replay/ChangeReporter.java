@@ -2,6 +2,7 @@ package io.quorumwatch.replay;
 
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartAdvice;
 import java.time.Instant;
 import java.util.HashMap;
@@ -34,13 +35,13 @@ final class ChangeReporter {
         }
     }
 
-    void advice(ClusterSnapshot snapshot, Instant now) {
+    void advice(ClusterSnapshot snapshot, HealthReport health, Instant now) {
         Consumer<? super AdviceChange> listener = listeners.advice();
         if (listener == null) {
             return;
         }
         for (String member : snapshot.members().keySet()) {
-            RestartAdvice advice = RestartAdvice.of(snapshot, member, now);
+            RestartAdvice advice = RestartAdvice.of(snapshot, member, now, Instant.MIN, DcsHealth.in(health));
             if (!advice.equals(lastAdvice.put(member, advice))) {
                 listener.accept(new AdviceChange(now, snapshot.name(), member, advice));
             }

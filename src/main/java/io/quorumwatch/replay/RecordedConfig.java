@@ -4,6 +4,7 @@ import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
+import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
@@ -11,6 +12,7 @@ import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.definition.Profile;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Duration;
@@ -60,8 +62,11 @@ final class RecordedConfig {
                 .values()
                 .forEach((name, value) ->
                         parameters.put(name, value instanceof Duration time ? DurationText.format(time) : value));
+        Profile profile = Profiles.load().profile(cluster);
+        // Other clusters are not in this file, so a reference to one would make it invalid.
+        parameters.keySet().removeIf(name -> profile.terms().parameters().get(name) == ParameterType.CLUSTER);
         keys.put("parameters", parameters);
-        Catalogue catalogue = Profiles.load().profile(cluster).catalogue();
+        Catalogue catalogue = profile.catalogue();
         Map<String, Object> thresholds = new TreeMap<>();
         cluster.thresholds().forEach((key, override) -> thresholds.put(key, threshold(override, catalogue.rule(key))));
         keys.put("thresholds", thresholds);

@@ -15,7 +15,6 @@ import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthState;
 import io.quorumwatch.incident.IncidentLifecycle;
 import io.quorumwatch.incident.IncidentTracker;
-import io.quorumwatch.incident.Readiness;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.judge.ConcernEvaluator;
 import io.quorumwatch.judge.ConcernJudge;
@@ -206,13 +205,13 @@ final class ReplayedAgent {
             String name = cluster.state.plan().watched();
             HealthReport health = aggregation.health().report(now);
             cluster.reporter.health(health, name);
-            cluster.incidents.accept(Readiness.of(health, name));
+            cluster.incidents.accept(health);
             boolean ticks = !now.isBefore(cluster.nextReview);
             cluster.nextReview = ticks ? now.plus(IncidentTracker.INTERVAL) : cluster.nextReview;
             if (cluster.incidents.isUrgent() || (ticks && cluster.incidents.isDue(now))) {
                 Optional.ofNullable(cluster.incidents.evaluate(now)).ifPresent(listeners.messages());
             }
-            cluster.reporter.advice(snapshot(name), now);
+            cluster.reporter.advice(snapshot(name), health, now);
         }
         changed.clear();
     }

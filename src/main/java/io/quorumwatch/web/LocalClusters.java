@@ -23,8 +23,7 @@ final class LocalClusters {
         this.clock = clock;
         directory = new ClusterDirectory(sources);
         details = new DetailRoutes(sources.details());
-        restarts = new RestartRoute(
-                vertx, sources.clusters(), sources.maintenance().reservations(), clock);
+        restarts = new RestartRoute(vertx, sources, clock);
     }
 
     /** Fails if this agent does not watch the cluster. */

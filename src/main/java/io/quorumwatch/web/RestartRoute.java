@@ -3,6 +3,8 @@ package io.quorumwatch.web;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
+import io.quorumwatch.health.HealthSnapshot;
+import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.Reservation;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartFacts;
@@ -42,13 +44,15 @@ final class RestartRoute {
 
     private final Vertx vertx;
     private final ClusterSnapshots snapshots;
+    private final HealthSnapshot health;
     private final Reservations reservations;
     private final AgentClock clock;
 
-    RestartRoute(Vertx vertx, ClusterSnapshots snapshots, Reservations reservations, AgentClock clock) {
-        this.reservations = reservations;
+    RestartRoute(Vertx vertx, WebSources sources, AgentClock clock) {
+        this.reservations = sources.maintenance().reservations();
         this.vertx = vertx;
-        this.snapshots = snapshots;
+        this.snapshots = sources.clusters();
+        this.health = sources.health();
         this.clock = clock;
     }
 
@@ -78,7 +82,7 @@ final class RestartRoute {
         // A reload may have removed the cluster or the member in the meantime.
         return validated(request, (cluster, member) -> {
             Instant now = clock.wall();
-            RestartAdvice advice = RestartAdvice.of(cluster, member, now, requestedAt);
+            RestartAdvice advice = RestartAdvice.of(cluster, member, now, requestedAt, DcsHealth.in(health.report()));
             if (advice.reason() == RestartAdvice.Reason.STALE && retries > 0) {
                 return adviseLater(request, requestedAt, retries - 1);
             }

@@ -17,7 +17,7 @@ causes:
     when: [dcs-unreachable]
     explains: [postgres-stopped, replica-not-streaming, crash-loop, quorum-lost, quorum-margin, leadership, progress]
     remedy: >-
-      Check the DCS and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
+      Check the DCS ({parameter.dcs}) and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
       is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
       a node with pg_ctl, because that can give two primaries.
   postgres-stopped:
@@ -45,7 +45,7 @@ causes:
 
 remedies:
   sync-standby-missing.note: >-
-    Commits wait until a synchronous standby is back. If you accept that a failover could lose them, release them with
+    Commits wait until a synchronous standby is back, which needs the DCS ({parameter.dcs}) to accept writes. If you accept that a failover could lose them, release them with
     `patronictl edit-config -s synchronous_mode_strict=false`, and set it to true again when `patronictl list` shows a Sync Standby.
   # Patroni stops responding for the whole of a normal shutdown, which looks the same as a freeze.
   member-frozen: &frozen
@@ -71,9 +71,10 @@ remedies:
     Run `patronictl list` to see which node holds the leader lock. If you need the writes that only the other primary accepted, dump them
     first, because Patroni rewinds it. Then stop it there with `curl -fsS -m 5 LOCK_HOLDER_API/primary && pg_ctl stop -m fast -D DATA_DIR`.
   leader-absent.first: >-
-    Run `patronictl list`. If it fails, check the DCS. Otherwise read the Patroni logs of the replicas: none is promoted while the cluster is
+    Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}). Otherwise read the Patroni logs of the replicas: none is promoted while the cluster is
     paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
   leader-absent.note: >-
+    No replica is promoted unless the DCS ({parameter.dcs}) accepts writes, so check it first; for etcd, run `etcdctl alarm list`.
     If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it. Then run
     `patronictl failover`, choose the replica with the least lag, and check the result with `patronictl list`. Writes that it has not
     received are lost.

@@ -19,6 +19,8 @@ requests:
 parameters:
   # Patroni's ttl.
   election-timeout: {type: duration, default: 30s}
+  # The watched cluster that Patroni uses as its DCS.
+  dcs: {type: cluster}
   # Replaces the port that a node advertises.
   postgres-port: {type: number}
   postgres-database: {type: text, default: postgres}
@@ -125,6 +127,8 @@ restart-advice:
     can-lead: "the replicas' tags nofailover and failover_priority, their watchdog, and synchronous_mode in /config"
     confirmations-needed: synchronous_mode_strict in /config
     can-confirm: the tags nosync and sync_priority
+  # A new primary must write the leader key, and a new synchronous standby is chosen only after the sync key was written.
+  needs-dcs: [leads, synchronous]
   refuse:
     - signal: paused-primary
       message: >-

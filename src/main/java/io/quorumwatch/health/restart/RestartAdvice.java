@@ -93,11 +93,17 @@ public record RestartAdvice(
 
     /** The advice from scrapes and probes that started at {@code notBefore} or later; older ones give {@link Reason#STALE}. */
     public static RestartAdvice of(ClusterSnapshot cluster, String name, Instant now, Instant notBefore) {
-        return new RestartCheck(cluster.state(), cluster.verdicts(), name, now).advise(notBefore);
+        return of(cluster, name, now, notBefore, DcsHealth.UNKNOWN);
+    }
+
+    /** The same, with the health of the cluster's DCS. The other methods treat it as unknown. */
+    public static RestartAdvice of(
+            ClusterSnapshot cluster, String name, Instant now, Instant notBefore, DcsHealth dcs) {
+        return new RestartCheck(cluster.state(), cluster.verdicts(), dcs, name, now).advise(notBefore);
     }
 
     static RestartAdvice of(ClusterState state, List<Verdict> verdicts, String name, Instant now) {
-        return new RestartCheck(state, verdicts, name, now).advise(Instant.MIN);
+        return new RestartCheck(state, verdicts, DcsHealth.UNKNOWN, name, now).advise(Instant.MIN);
     }
 
     /** This advice, turned into a refusal by another caller's reservation. */

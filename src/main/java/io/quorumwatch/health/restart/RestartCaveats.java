@@ -38,6 +38,7 @@ public final class RestartCaveats {
             Function<RankedCause, List<List<String>>> restarts,
             ClusterState state,
             Supplier<List<Verdict>> verdicts,
+            DcsHealth dcs,
             Instant now) {
         added = false;
         caveats.values().removeIf(caveat -> !now.isBefore(caveat.currentAt().plus(HOLD)));
@@ -45,7 +46,7 @@ public final class RestartCaveats {
             return causes;
         }
         Function<String, @Nullable String> obstacles =
-                member -> new RestartCheck(state, verdicts.get(), member, now).obstacle();
+                member -> new RestartCheck(state, verdicts.get(), dcs, member, now).obstacle();
         List<RankedCause> result = new ArrayList<>();
         for (RankedCause cause : causes) {
             // One caveat is enough: the operator must check each member anyway.

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the checks behind one {@link RestartAdvice}, in order. The first that applies decides. */
@@ -28,19 +29,24 @@ final class RestartCheck {
     /** A shorter failure may be one flap. A restart would erase the member's history, and hide that the next one is due. */
     private static final Duration LASTING_FAILURE = Duration.ofSeconds(30);
 
+    /** The parameter that names the cluster's DCS. */
+    private static final String DCS = "dcs";
+
     private final ClusterState state;
+    private final DcsHealth dcsHealth;
     private final RestartConditions conditions;
     private final ObservedMember target;
     private final RestartQuorum quorum;
     private final RestartPolicy policy;
     private final Instant now;
 
-    RestartCheck(ClusterState state, List<Verdict> verdicts, String name, Instant now) {
+    RestartCheck(ClusterState state, List<Verdict> verdicts, DcsHealth dcsHealth, String name, Instant now) {
         ObservedMember member = state.member(name);
         if (member == null) {
             throw new IllegalArgumentException("no such member: " + name);
         }
         this.state = state;
+        this.dcsHealth = dcsHealth;
         this.now = now;
         target = member;
         conditions = new RestartConditions(state.plan(), verdicts, now);
@@ -56,6 +62,7 @@ final class RestartCheck {
                 .or(this::checkAddress)
                 .or(() -> checkDown(notBefore))
                 .or(() -> refuse(Reason.STALE, voters(voter -> isStale(voter, notBefore))))
+                .or(this::checkDcs)
                 .or(this::checkProfile)
                 .or(this::checkRepair)
                 .or(this::checkSuccession)
@@ -146,6 +153,26 @@ final class RestartCheck {
                                 .render(refusal.message(), matching(refusal).get(0))));
     }
 
+    /** A DCS that only rejects writes still renews leases, so the members themselves show no fault. */
+    private Optional<RestartAdvice> checkDcs() {
+        String dcs = needsDcs() ? dcs() : null;
+        return Optional.ofNullable(dcs)
+                .map(dcsHealth::doubt)
+                .map(doubt -> advice(
+                        Reason.PROFILE_CONSTRAINT,
+                        List.of(target.name()),
+                        "The DCS " + dcs + " is not known to serve (" + doubt + "), and nothing can take over from "
+                                + target.name() + " without it. Run `quorumwatch explain " + dcs + "`."));
+    }
+
+    private boolean needsDcs() {
+        return policy.needsDcs().stream().anyMatch(signal -> target.signals().get(signal) > 0);
+    }
+
+    private @Nullable String dcs() {
+        return state.plan().cluster().parameters().values().get(DCS) instanceof String name ? name : null;
+    }
+
     private Optional<RestartAdvice> checkSuccession() {
         return Optional.ofNullable(state.soleLeader(now))
                 .flatMap(new RestartSuccession(state, target, quorum.serving(), policy.settings())::check)
@@ -156,14 +183,17 @@ final class RestartCheck {
     }
 
     private List<String> warnings() {
-        return policy.warnings().stream()
+        Stream<String> declared = policy.warnings().stream()
                 .filter(warning -> warning.roles().isEmpty()
                         || warning.roles().contains(target.config().role()))
                 .filter(warning -> warning.signal() == null
                         || target.signals().get(warning.signal())
                                 > warning.above().in(state.plan()))
-                .map(warning -> state.plan().text().render(warning.message(), target.name()))
-                .toList();
+                .map(warning -> state.plan().text().render(warning.message(), target.name()));
+        String unchecked = needsDcs() && dcs() == null
+                ? "The DCS was not checked: make sure that it accepts writes, or name its cluster in the parameter dcs."
+                : null;
+        return Stream.concat(declared, Stream.ofNullable(unchecked)).toList();
     }
 
     private List<String> matching(RestartPolicy.Refusal refusal) {

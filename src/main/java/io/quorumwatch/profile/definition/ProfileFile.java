@@ -149,6 +149,7 @@ public final class ProfileFile {
             case DURATION -> value.duration();
             case NUMBER -> value.wholeNumber();
             case NUMBERS -> throw value.invalid("no default for a list");
+            case CLUSTER -> throw value.invalid("no default for a cluster");
             case TEXT -> value.text();
         };
     }
