@@ -29,6 +29,8 @@ final class GuardRules {
 
     static final String HOLDER = "kubernetes-guard";
 
+    private static final String LAST_COPY = "It has survived the loss of quorum, so its data may be the last copy.";
+
     private final Situation situation;
     private final RestartFacts advice;
 
@@ -103,7 +105,9 @@ final class GuardRules {
                 ? Optional.of(Decision.refuse(
                         "majority-at-risk",
                         "Voters that are known to work and stay without it: " + staying(pod) + ". A majority is "
-                                + advice.majority() + "."))
+                                + advice.majority()
+                                + ", so an override can stop the cluster. First restore or remove the voters that do"
+                                + " not work, as quorumwatch explain describes."))
                 : Optional.empty();
     }
 
@@ -145,21 +149,21 @@ final class GuardRules {
         if (mayServe(pod) || (pod.responds() && advice.specific() && works())) {
             return Decision.refuse(advice.reason(), advice.explanation());
         }
-        if (!pod.isLasting()) {
-            return Decision.refuse("recently-failed", "It may go once it has served nobody for a minute.");
-        }
-        if (pod.kind() != WAITS) {
-            return new Decision(Kind.IN_TURN, "serves-nobody", List.of());
-        }
-        String lastCopy = "It has survived the loss of quorum, so its data may be the last copy.";
+        List<String> warnings = pod.kind() == WAITS ? List.of(LAST_COPY) : List.of();
         List<Member> faulty =
                 others(pod, other -> other.voter() && other.hasOwnFault() && other.phase() != Phase.MISSING);
-        return faulty.isEmpty()
-                ? new Decision(Kind.IN_TURN, "serves-nobody", List.of(lastCopy))
+        if (pod.kind() == WAITS && !faulty.isEmpty()) {
+            return Decision.refuse(
+                    "survivor",
+                    LAST_COPY + " Restore " + faulty.get(0).name()
+                            + " first, or back the data up before you override.");
+        }
+        return pod.isLasting()
+                ? new Decision(Kind.IN_TURN, "serves-nobody", warnings)
                 : Decision.refuse(
-                        "survivor",
-                        lastCopy + " Restore " + faulty.get(0).name()
-                                + " first, or back the data up before you override.");
+                        "recently-failed",
+                        ("It served less than a minute ago, or has only just started. " + String.join(" ", warnings))
+                                .strip());
     }
 
     private static boolean mayServe(Member pod) {

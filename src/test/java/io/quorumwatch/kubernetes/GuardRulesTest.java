@@ -56,6 +56,25 @@ class GuardRulesTest {
     }
 
     @Test
+    void aSurvivorIsCalledSoFromTheStart() {
+        ClusterModel cluster =
+                ClusterModel.of(SOUND, DEAD, DEAD).with(0, Node.running(SOUND).lasting(false));
+
+        assertThat(cluster.decide(0).reason()).isEqualTo("survivor");
+    }
+
+    @Test
+    void aVoterWithoutAPodGetsAStepOtherThanTheOverride() {
+        ClusterModel cluster = ClusterModel.of(SOUND, SOUND, SOUND, DEAD)
+                .with(3, Node.running(DEAD).in(Phase.MISSING));
+
+        assertThat(cluster.decide(0).messages())
+                .singleElement()
+                .asString()
+                .contains("can stop the cluster", "restore or remove the voters");
+    }
+
+    @Test
     void aTerminatingPodNeverStaysEvenAfterItsGracePeriod() {
         ClusterModel cluster = ClusterModel.of(SOUND, SOUND, SOUND);
 
