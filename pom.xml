@@ -65,7 +65,7 @@
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
     <!-- More processes than CPUs, because many tests wait for the network or a timer. -->
     <test.forks>4</test.forks>
-    <it.forks>5</it.forks>
+    <it.forks>4</it.forks>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
 

@@ -22,8 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstAlertIT {
 
     private static final String PASSWORD = "correct horse";
-    private static final Map<String, String> ENVIRONMENT =
-            Map.of("ALERTMANAGER_PASSWORD", PASSWORD, "QUORUMWATCH_JAVA_OPTIONS", "-Xlog:class+load:file=classes.log");
+    private static final Map<String, String> ENVIRONMENT = Map.of(
+            "ALERTMANAGER_PASSWORD",
+            PASSWORD,
+            "QUORUMWATCH_JAVA_OPTIONS",
+            "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=classes.log");
 
     @TempDir
     private Path directory;
