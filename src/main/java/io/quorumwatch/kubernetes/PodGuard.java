@@ -177,8 +177,10 @@ final class PodGuard {
                         .orElse(null));
         boolean silence = decision.kind() == Kind.PLANNED && !workload.scaledAway();
         // A reservation that has yielded ends, and so does the silence of a planned restart that has gone wrong.
-        boolean supersedes = held != null && !(silence && held.member().equals(pod.name()));
-        return (supersedes ? release(held.member()) : Future.succeededFuture())
+        Future<?> superseded = held == null || (silence && held.member().equals(pod.name()))
+                ? Future.succeededFuture()
+                : release(held.member());
+        return superseded
                 .compose(released -> advisor.reservations().reserve(claim, silence))
                 .map(granted -> granted.equals(claim) ? decision : GuardRules.reservedBy(granted));
     }

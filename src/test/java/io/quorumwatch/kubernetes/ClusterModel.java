@@ -19,7 +19,7 @@ record ClusterModel(List<Node> nodes, Reservation reservation) {
     static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     /** What a member's process does. */
-    enum Process {
+    enum Behaviour {
         SOUND,
         /** Sound, but the agent cannot reach it. */
         HIDDEN,
@@ -36,9 +36,9 @@ record ClusterModel(List<Node> nodes, Reservation reservation) {
     }
 
     /** @param lasting whether it has been in this state for a minute */
-    record Node(Process process, Phase phase, boolean lasting, boolean nodeLost) {
+    record Node(Behaviour process, Phase phase, boolean lasting, boolean nodeLost) {
 
-        static Node running(Process process) {
+        static Node running(Behaviour process) {
             return new Node(process, Phase.RUNNING, true, false);
         }
 
@@ -51,7 +51,7 @@ record ClusterModel(List<Node> nodes, Reservation reservation) {
         }
 
         boolean responds() {
-            return process != Process.HIDDEN && process != Process.DEAD;
+            return process != Behaviour.HIDDEN && process != Behaviour.DEAD;
         }
 
         boolean stays() {
@@ -59,7 +59,7 @@ record ClusterModel(List<Node> nodes, Reservation reservation) {
         }
     }
 
-    static ClusterModel of(Process... processes) {
+    static ClusterModel of(Behaviour... processes) {
         return new ClusterModel(List.of(processes).stream().map(Node::running).toList(), null);
     }
 
@@ -88,7 +88,7 @@ record ClusterModel(List<Node> nodes, Reservation reservation) {
     }
 
     boolean serves(Node node) {
-        return hasQuorum() && (node.process() == Process.SOUND || node.process() == Process.HIDDEN);
+        return hasQuorum() && (node.process() == Behaviour.SOUND || node.process() == Behaviour.HIDDEN);
     }
 
     /** Like the real advice, it knows nothing about pods. */
@@ -96,11 +96,11 @@ record ClusterModel(List<Node> nodes, Reservation reservation) {
         Node node = nodes.get(target);
         long others = count(each -> serves(each) && each.responds()) - (serves(node) && node.responds() ? 1 : 0);
         boolean spare = others == nodes.size() - 1 && others >= majority();
-        String reason = node.process() == Process.DEAD && node.phase() == Phase.NOT_RUNNING
+        String reason = node.process() == Behaviour.DEAD && node.phase() == Phase.NOT_RUNNING
                 ? "already-down"
-                : spare && node.process() == Process.SOUND
+                : spare && node.process() == Behaviour.SOUND
                         ? "tolerated"
-                        : spare && node.lasting() && node.process() != Process.HIDDEN
+                        : spare && node.lasting() && node.process() != Behaviour.HIDDEN
                                 ? "already-failing"
                                 : "condition-true";
         List<Contribution> members = IntStream.range(0, nodes.size())

@@ -1,10 +1,10 @@
 package io.quorumwatch.kubernetes;
 
-import static io.quorumwatch.kubernetes.ClusterModel.Process.BROKEN;
-import static io.quorumwatch.kubernetes.ClusterModel.Process.DEAD;
-import static io.quorumwatch.kubernetes.ClusterModel.Process.FAILS_CHECKS;
-import static io.quorumwatch.kubernetes.ClusterModel.Process.HIDDEN;
-import static io.quorumwatch.kubernetes.ClusterModel.Process.SOUND;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.BROKEN;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.DEAD;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.FAILS_CHECKS;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.HIDDEN;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.kubernetes.ClusterModel.Node;
@@ -48,23 +48,25 @@ class GuardPromisesTest {
             Node.running(DEAD).in(Phase.OVERDUE),
             Node.running(DEAD).in(Phase.MISSING));
 
-    private static final BiPredicate<ClusterModel, Integer> GUARD =
-            (cluster, target) -> cluster.decide(target).allowed();
+    private static boolean allows(ClusterModel cluster, int target) {
+        return cluster.decide(target).allowed();
+    }
 
     /** The rules of 0.2.0: the container's status exempts a pod, and otherwise restart advice decides. */
-    private static final BiPredicate<ClusterModel, Integer> RELEASED =
-            (cluster, target) -> cluster.nodes().get(target).phase() == Phase.NOT_RUNNING
-                    || cluster.advice(target).safe();
+    private static boolean releasedAllows(ClusterModel cluster, int target) {
+        return cluster.nodes().get(target).phase() == Phase.NOT_RUNNING
+                || cluster.advice(target).safe();
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
     void everyMixKeepsThePromises(int size) {
         Map<String, String> broken = new TreeMap<>();
         forEachMix(size, cluster -> {
-            check(cluster, GUARD, broken);
+            check(cluster, GuardPromisesTest::allows, broken);
             for (int target = 0; target < size; target++) {
                 int named = cluster.named(target);
-                if (named >= 0 && !GUARD.test(cluster, named)) {
+                if (named >= 0 && !allows(cluster, named)) {
                     broken.putIfAbsent("names a pod that may not go", named + " in " + cluster);
                 }
             }
@@ -76,7 +78,7 @@ class GuardPromisesTest {
     @Test
     void theReleasedRulesBreakThem() {
         Map<String, String> broken = new TreeMap<>();
-        forEachMix(3, cluster -> check(cluster, RELEASED, broken));
+        forEachMix(3, cluster -> check(cluster, GuardPromisesTest::releasedAllows, broken));
 
         assertThat(broken).containsKeys("outage", "ended pod held", "trap");
     }
@@ -85,7 +87,7 @@ class GuardPromisesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
     void noSequenceFromAHealthyClusterLosesTheQuorum(int size) {
-        ClusterModel.Process[] sound = new ClusterModel.Process[size];
+        ClusterModel.Behaviour[] sound = new ClusterModel.Behaviour[size];
         Arrays.fill(sound, SOUND);
         Set<ClusterModel> seen = new HashSet<>(Set.of(ClusterModel.of(sound)));
         Deque<ClusterModel> open = new ArrayDeque<>(seen);
@@ -95,7 +97,7 @@ class GuardPromisesTest {
             assertThat(cluster.count(node -> node.stays() && cluster.serves(node)))
                     .as("%s", cluster)
                     .isGreaterThanOrEqualTo(cluster.majority());
-            check(cluster, GUARD, broken);
+            check(cluster, GuardPromisesTest::allows, broken);
             successors(cluster).stream().filter(seen::add).forEach(open::push);
         }
 
@@ -120,7 +122,7 @@ class GuardPromisesTest {
                     Node node = cluster.nodes().get(i);
                     if (!node.stays() && node.phase() != Phase.ENDED) {
                         cluster = cluster.with(i, Node.running(SOUND).lasting(false));
-                    } else if (!node.process().votes() && GUARD.test(cluster, i)) {
+                    } else if (!node.process().votes() && allows(cluster, i)) {
                         cluster = delete(cluster, i);
                     }
                 }
@@ -136,7 +138,7 @@ class GuardPromisesTest {
         List<ClusterModel> next = new ArrayList<>(List.of(afterAMinute(cluster), withAll(cluster, false)));
         for (int i = 0; i < cluster.nodes().size(); i++) {
             Node node = cluster.nodes().get(i);
-            if (node.stays() && GUARD.test(cluster, i)) {
+            if (node.stays() && allows(cluster, i)) {
                 next.add(delete(cluster, i));
             } else if (node.phase() == Phase.TERMINATING || node.phase() == Phase.OVERDUE) {
                 next.add(cluster.with(i, node.in(Phase.OVERDUE)));

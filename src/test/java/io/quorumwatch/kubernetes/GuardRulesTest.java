@@ -1,10 +1,10 @@
 package io.quorumwatch.kubernetes;
 
-import static io.quorumwatch.kubernetes.ClusterModel.Process.BROKEN;
-import static io.quorumwatch.kubernetes.ClusterModel.Process.DEAD;
-import static io.quorumwatch.kubernetes.ClusterModel.Process.FAILS_CHECKS;
-import static io.quorumwatch.kubernetes.ClusterModel.Process.HIDDEN;
-import static io.quorumwatch.kubernetes.ClusterModel.Process.SOUND;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.BROKEN;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.DEAD;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.FAILS_CHECKS;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.HIDDEN;
+import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.health.restart.Contribution;
