@@ -89,9 +89,14 @@ class DeclaredRestartsTest {
                         }
                     }));
         }
-        // These stop a learner, a former primary that must be fenced, and a node that is no longer a member.
+        // These stop a member that never serves, a learner, a former primary that must be fenced, and a node that is no
+        // longer a member.
         assertThat(exempt)
-                .containsExactly("etcd database-fragmented", "patroni split-brain-risk.note", "vault node-removed");
+                .containsExactly(
+                        "etcd crash-loop.failed-starts",
+                        "etcd database-fragmented",
+                        "patroni split-brain-risk.note",
+                        "vault node-removed");
     }
 
     private List<String> steps(String runbook) throws IOException {
