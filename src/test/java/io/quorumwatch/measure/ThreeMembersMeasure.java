@@ -58,7 +58,7 @@ final class ThreeMembersMeasure implements Measure {
                 Row.ratio(
                         "CPU against Prometheus",
                         usage.cpuSeconds() / theirs.cpuSeconds(),
-                        2.0,
+                        1.6,
                         "%.2f / %.2f%% of a CPU"
                                 .formatted(100 * usage.cpuSeconds() / seconds, 100 * theirs.cpuSeconds() / seconds),
                         "three real etcd members at 1 s for %d s, from %d s after the start"
@@ -66,7 +66,7 @@ final class ThreeMembersMeasure implements Measure {
                 Row.ratio(
                         "Resident memory against Prometheus",
                         usage.peakMegabytes() / theirs.peakMegabytes(),
-                        1.8,
+                        1.5,
                         "%.0f / %.0f MB".formatted(usage.peakMegabytes(), theirs.peakMegabytes()),
                         "peak, same run"));
     }
