@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /** No restart is approved against what the members themselves report. */
-final class ApprovalPromise {
+public final class ApprovalPromise {
 
     private ApprovalPromise() {}
 
-    static void check(ClusterState state, Function<String, RestartAdvice> advice) {
+    public static void check(ClusterState state, Function<String, RestartAdvice> advice) {
         List<ObservedMember> voters = state.members().stream()
                 .filter(member -> state.membership().voters().contains(member.name()))
                 .toList();

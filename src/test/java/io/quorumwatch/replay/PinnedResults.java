@@ -23,7 +23,7 @@ import java.util.Map;
  * The firing conditions, incidents, impacts and health of one recording, compared with a golden file so that no change to them goes unnoticed. Set
  * UPDATE_GOLDEN to rewrite the files, and review their diff.
  */
-final class PinnedResults {
+public final class PinnedResults {
 
     private static final Path RECORDINGS = Path.of("src/test/resources");
 
@@ -31,14 +31,14 @@ final class PinnedResults {
     private final List<String> lines = new ArrayList<>();
     private Instant start;
 
-    void add(HealthChange change) {
+    public void add(HealthChange change) {
         add(
                 change.at(),
                 change.watched() + " health",
                 change.status().word() + " " + change.reasons().values());
     }
 
-    void add(BusMessage message) {
+    public void add(BusMessage message) {
         if (message instanceof Verdict verdict && (verdict.firing() || verdict.previous() == VerdictState.FIRING)) {
             String subject = verdict.subject() == null ? "" : " " + verdict.subject();
             add(
@@ -71,7 +71,7 @@ final class PinnedResults {
         }
     }
 
-    void verify(Path recording) throws IOException {
+    public void verify(Path recording) throws IOException {
         if (!recording.startsWith(RECORDINGS)) {
             return;
         }

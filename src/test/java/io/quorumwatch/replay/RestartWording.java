@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads a next step as an operator would. The product uses declarations instead, so each is a check on the other. */
-final class RestartWording {
+public final class RestartWording {
 
     private static final Pattern VERB =
             Pattern.compile("(?i)(?<![-\\w])(restart|reboot|stop|SIGTERM|kill|delete pod)(?![-\\w])");
@@ -24,7 +24,7 @@ final class RestartWording {
                 .toList();
     }
 
-    static boolean stops(String step, String member) {
+    public static boolean stops(String step, String member) {
         return instructions(step).stream()
                 .anyMatch(clause -> List.of(clause.split("[\\s,.`]+")).contains(member));
     }

@@ -20,7 +20,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** Checks what the manual promises about health against a recording's ground truth. No golden file can excuse a violation. */
-final class ServicePromises {
+public final class ServicePromises {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -37,25 +37,25 @@ final class ServicePromises {
     private final NavigableMap<Long, Boolean> calledOutage = new TreeMap<>();
     private Duration election = Duration.ZERO;
 
-    ServicePromises(Path recording) {
+    public ServicePromises(Path recording) {
         this.recording = recording;
     }
 
-    void add(HealthChange change) {
+    public void add(HealthChange change) {
         health.put(change.at().toEpochMilli(), change.status());
     }
 
-    void add(ClusterState state) {
+    public void add(ClusterState state) {
         election = state.plan().electionAllowance();
     }
 
-    void add(Incident incident) {
+    public void add(Incident incident) {
         Impact impact = incident.impact();
         calledOutage.put(
                 incident.at().toEpochMilli(), impact != null && impact.service() == Impact.Service.NOT_SERVING);
     }
 
-    void verify() throws IOException {
+    public void verify() throws IOException {
         if (Files.exists(recording.resolve(Truth.FILE))) {
             verifyWrites(JSON.readValue(recording.resolve(Truth.FILE).toFile(), Truth.class));
         }

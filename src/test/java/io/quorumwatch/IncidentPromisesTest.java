@@ -1,4 +1,4 @@
-package io.quorumwatch.replay;
+package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +13,13 @@ import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.judge.EvaluationOracle;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.etcd.DataLossPromiseTest;
+import io.quorumwatch.replay.ApprovalPromise;
+import io.quorumwatch.replay.PinnedResults;
+import io.quorumwatch.replay.RecordingFiles;
+import io.quorumwatch.replay.Replay;
+import io.quorumwatch.replay.Replayed;
+import io.quorumwatch.replay.RestartWording;
+import io.quorumwatch.replay.ServicePromises;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +41,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * In every recording, a lasting outage pages, and neither its page nor its incident ends before the cluster is ready. No next step
  * recommends a restart that is refused without saying so.
+ *
+ * <p>It is the longest class of the quick set. In this package it starts first, while its neighbours wait for timers.
  */
 class IncidentPromisesTest {
 
