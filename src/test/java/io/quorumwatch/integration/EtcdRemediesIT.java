@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.etcd.EtcdFault;
 import io.quorumwatch.testing.etcd.WatchedEtcd;
@@ -304,7 +305,8 @@ class EtcdRemediesIT {
             JsonNode first = causes(agent).path(0);
             assertThat(first.path("cause").asText()).as("%s", first).isEqualTo(cause);
             assertThat(first.path("next").asText()).contains(text);
-            return COMMAND.matcher(first.path("next").asText())
+            // A refusal of the restart quotes the command that gives it, which is not a step to run.
+            return COMMAND.matcher(first.path("next").asText().replace(RestartCaveats.PREFIX, ""))
                     .results()
                     .map(match -> match.group(1))
                     .toList();
