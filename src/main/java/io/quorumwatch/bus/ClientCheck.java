@@ -9,13 +9,19 @@ import org.jspecify.annotations.Nullable;
  * @param at when the check started
  * @param seconds how long it took
  * @param error the server's own explanation, or else why there was no response; null if the check passed
+ * @param fault the kind of error; null if the check passed or timed out, or if the error is not recognized
  */
 public record ClientCheck(
         Kind kind,
         Outcome outcome,
         Instant at,
         double seconds,
-        @Nullable String error) {
+        @Nullable String error,
+        @Nullable Fault fault) {
+
+    public ClientCheck(Kind kind, Outcome outcome, Instant at, double seconds, @Nullable String error) {
+        this(kind, outcome, at, seconds, error, null);
+    }
 
     /** What a passed check proves. */
     public enum Kind implements Word {
@@ -36,6 +42,44 @@ public record ClientCheck(
         TIMED_OUT,
         /** The agent's own credentials, trust, rate limit or configuration stopped the check, so it says nothing about other clients. */
         DENIED
+    }
+
+    /** What went wrong, as far as the response shows. */
+    public enum Fault implements Word {
+        /** A login, token, privilege, host rule or rate limit rejected the agent. */
+        ACCESS(Outcome.DENIED),
+        /** The agent and the server do not trust each other, or only one of them uses TLS. */
+        TLS(Outcome.DENIED),
+        /** A setting of the check is wrong, or a file, database or table that it needs is missing. */
+        SETTINGS(Outcome.DENIED),
+        /** The name does not resolve, there is no route, or the connection was closed without a response. */
+        UNREACHABLE(Outcome.DENIED),
+        /** The check waits for a lock on its own table or key. */
+        LOCK(Outcome.DENIED),
+        /** Nothing listens on the port. */
+        REFUSED(Outcome.FAILED),
+        /** The server has no connection left for any client. */
+        CONNECTION_LIMIT(Outcome.FAILED),
+        READ_ONLY(Outcome.FAILED),
+        NO_SPACE(Outcome.FAILED),
+        CERTIFICATE_EXPIRED(Outcome.FAILED),
+        /** The server says that it cannot serve: it has no leader, or is sealed, starting or stopping. */
+        UNAVAILABLE(Outcome.FAILED);
+
+        private final Outcome outcome;
+
+        Fault(Outcome outcome) {
+            this.outcome = outcome;
+        }
+
+        public Outcome outcome() {
+            return outcome;
+        }
+
+        /** A refused connection may be a wrong port, and read-only may be a default of the agent's role. */
+        public boolean affectsEveryClient() {
+            return outcome == Outcome.FAILED && this != REFUSED && this != READ_ONLY;
+        }
     }
 
     public boolean passed() {

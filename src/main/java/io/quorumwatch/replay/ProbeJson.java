@@ -92,11 +92,12 @@ final class ProbeJson {
                     .put("outcome", check.outcome().word())
                     .put("at", check.at().toEpochMilli())
                     .put("seconds", check.seconds())
-                    .put("error", check.error());
+                    .put("error", check.error())
+                    .put("fault", check.fault() == null ? null : check.fault().word());
         }
     }
 
-    /** Ignores kinds and outcomes that this release does not know. */
+    /** Ignores kinds, outcomes and faults that this release does not know. */
     static List<ClientCheck> readChecks(JsonNode line) {
         return Arrays.stream(ClientCheck.Kind.values())
                 .flatMap(kind -> {
@@ -109,7 +110,12 @@ final class ProbeJson {
                                     outcome,
                                     Instant.ofEpochMilli(check.path("at").asLong()),
                                     check.path("seconds").asDouble(),
-                                    check.path("error").textValue()));
+                                    check.path("error").textValue(),
+                                    Arrays.stream(ClientCheck.Fault.values())
+                                            .filter(fault -> fault.word()
+                                                    .equals(check.path("fault").textValue()))
+                                            .findFirst()
+                                            .orElse(null)));
                 })
                 .toList();
     }

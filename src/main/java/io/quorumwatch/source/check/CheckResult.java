@@ -2,6 +2,7 @@ package io.quorumwatch.source.check;
 
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.client.AccessUnreadable;
 import io.quorumwatch.client.TlsTrouble;
@@ -13,12 +14,23 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** How a check ended. It has no outcome if it does not apply to the member. */
-record CheckResult(@Nullable Outcome outcome, @Nullable String error) {
+record CheckResult(
+        @Nullable Outcome outcome,
+        @Nullable String error,
+        @Nullable Fault fault) {
+
+    CheckResult(@Nullable Outcome outcome, @Nullable String error) {
+        this(outcome, error, null);
+    }
 
     static final CheckResult PASSED = new CheckResult(Outcome.PASSED, null);
     static final CheckResult SKIPPED = new CheckResult(null, null);
     static final CheckResult TIMED_OUT =
             new CheckResult(Outcome.TIMED_OUT, "no response within " + Checker.TIMEOUT.toSeconds() + " s");
+
+    static CheckResult of(Fault fault, String error) {
+        return new CheckResult(fault.outcome(), error, fault);
+    }
 
     static CheckResult failed(String error) {
         return new CheckResult(Outcome.FAILED, error);

@@ -208,7 +208,8 @@ public final class Checker {
         String hint = outcome == Outcome.DENIED && spec.hint() != null ? "; " + spec.hint() : "";
         latest = outcome == null
                 ? null
-                : new ClientCheck(spec.kind(), outcome, at, seconds, error == null ? null : error + hint);
+                : new ClientCheck(
+                        spec.kind(), outcome, at, seconds, error == null ? null : error + hint, result.fault());
         boolean failed = outcome == Outcome.FAILED || outcome == Outcome.TIMED_OUT;
         timer.setIn(
                 failed
