@@ -13,12 +13,22 @@ requests:
 
 checks:
   # The leader confirms its quorum for a consistent read. An absent node needs no permission.
-  read: {path: "/v1/catalog/node/quorumwatch?consistent"}
+  read:
+    path: "/v1/catalog/node/quorumwatch?consistent"
+    failed: &unavailable
+      - No cluster leader
+      - Not ready to serve consistent reads
+      - failed to get conn
+      - leadership lost
+      - node is not the leader
+      - timed out enqueuing operation
+      - raft is already shutdown
   write:
     method: PUT
     path: /v1/kv/quorumwatch/check
     body: "1"
     expect: "true"
+    failed: *unavailable
     hint: Give the token the policy `key "quorumwatch/check" { policy = "write" }`.
     blind-spot: a fault that rejects only writes goes unnoticed
 

@@ -25,7 +25,7 @@ checks:
     path: /v3/kv/txn
     body: '{"failure": [{"request_put": {"key": "cXVvcnVtd2F0Y2gvd3JpdGUtY2hlY2s="}}]}'
     expect: succeeded
-    failed: [database space exceeded, too many requests]
+    failed: [too many requests, no leader, request timed out, context deadline exceeded, corrupt cluster]
     skipped: [not supported for learner]
     hint: it needs a client URL and write permission on the key quorumwatch/write-check
 

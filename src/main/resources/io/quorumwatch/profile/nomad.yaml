@@ -13,12 +13,23 @@ requests:
 
 checks:
   # Forwarded to the leader. Nomad has no read that confirms a quorum.
-  read: {path: /v1/operator/scheduler/configuration, hint: 'Give the token the policy `operator { policy = "read" }`.'}
+  read:
+    path: /v1/operator/scheduler/configuration
+    failed: &unavailable
+      - No cluster leader
+      - Not ready to serve consistent reads
+      - failed to get conn
+      - leadership lost
+      - node is not the leader
+      - timed out enqueuing operation
+      - raft is already shutdown
+    hint: 'Give the token the policy `operator { policy = "read" }`.'
   # Deleting an absent variable is committed like any write, and stores nothing.
   write:
     method: DELETE
     path: /v1/var/quorumwatch/check
     statuses: [200, 204]
+    failed: *unavailable
     hint: Give the token the capability `destroy` on the variable quorumwatch/check in the default namespace.
     blind-spot: a leader whose disk hangs goes unnoticed
 

@@ -25,12 +25,21 @@ setup-hints:
 
 checks:
   # Vault reads without consensus and audits each read, so a read would cost much and prove no more.
-  connect: {path: /v1/sys/health, statuses: [200, 429, 472, 473, 474]}
+  connect: {path: /v1/sys/health, statuses: [200, 429, 472, 473, 474], failed: [501]}
   # A cubbyhole belongs to its token, needs no mount and is deleted with the token.
   write:
     path: /v1/cubbyhole/quorumwatch
     body: '{"check": "1"}'
     statuses: [200, 204]
+    failed:
+      - Vault is sealed
+      - active cluster node not found
+      - leadership lost
+      - node is not the leader
+      - timed out enqueuing operation
+      - raft is already shutdown
+    # A standby that cannot forward, as during a failover, redirects to the active node, which has its own check.
+    skipped: [307]
     needs-credentials: true
     hint: Use a service token whose policy grants create and update on cubbyhole/quorumwatch.
     blind-spot: a leader whose disk hangs can keep its health at 200

@@ -1,14 +1,19 @@
 package io.quorumwatch.source.check;
 
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.proxy.ProxyConnectException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.client.AccessUnreadable;
 import io.quorumwatch.client.TlsTrouble;
-import java.net.UnknownHostException;
+import io.vertx.core.http.HttpClosedException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateExpiredException;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -40,16 +45,33 @@ record CheckResult(
         return new CheckResult(Outcome.DENIED, error);
     }
 
-    /** An expired server certificate stops every client. Other TLS errors, DNS and unreadable files may stop only the agent. */
+    /** Classifies an error that occurred before any response. */
     static CheckResult of(Throwable thrown) {
-        if (has(thrown, ConnectTimeoutException.class) || has(thrown, SslHandshakeTimeoutException.class)) {
+        String text = Objects.requireNonNullElse(TlsTrouble.of(thrown), "the connection was closed");
+        if (has(thrown, ConnectTimeoutException.class)
+                || has(thrown, SslHandshakeTimeoutException.class)
+                || has(thrown, TimeoutException.class)
+                // The JDK reports the kernel's connect timeout with the type of a refusal.
+                || (thrown instanceof ConnectException
+                        && String.valueOf(thrown.getMessage()).contains("timed out"))) {
             return TIMED_OUT;
         }
-        String text = Objects.requireNonNullElse(TlsTrouble.of(thrown), "the connection was closed");
-        boolean ours = has(thrown, SSLException.class)
-                || has(thrown, AccessUnreadable.class)
-                || has(thrown, UnknownHostException.class);
-        return ours && !has(thrown, CertificateExpiredException.class) ? denied(text) : failed(text);
+        if (has(thrown, AccessUnreadable.class)) {
+            return of(Fault.SETTINGS, text);
+        }
+        if (has(thrown, CertificateExpiredException.class)) {
+            return of(Fault.CERTIFICATE_EXPIRED, text);
+        }
+        if (has(thrown, SSLException.class)) {
+            return of(has(thrown, ClosedChannelException.class) ? Fault.UNREACHABLE : Fault.TLS, text);
+        }
+        if (thrown instanceof ClosedChannelException || has(thrown, HttpClosedException.class)) {
+            return of(Fault.UNREACHABLE, "the connection was closed without a response");
+        }
+        if (has(thrown, ConnectException.class) && !has(thrown, ProxyConnectException.class)) {
+            return of(Fault.REFUSED, text);
+        }
+        return has(thrown, IOException.class) ? of(Fault.UNREACHABLE, text) : failed(text);
     }
 
     private static boolean has(Throwable thrown, Class<?> type) {

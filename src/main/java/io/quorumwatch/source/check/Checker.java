@@ -1,6 +1,7 @@
 package io.quorumwatch.source.check;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
@@ -43,7 +44,7 @@ public final class Checker {
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
-    /** Servers log each denied request. */
+    /** Servers log each denied request. After a pass, the delay doubles from {@link #RETRY_DELAY} up to this. */
     private static final Duration DENIED_DELAY = Duration.ofSeconds(30);
 
     /** What the checks of one cluster share. While the agent is {@code overloaded}, a check gets more time. */
@@ -76,6 +77,7 @@ public final class Checker {
     private @Nullable ClientCheck latest;
     private long deadlineNanos;
     private int extensions;
+    private Duration deniedDelay = DENIED_DELAY;
     private boolean stopped;
 
     /** {@code onResult} is called after each run with whether the result is a failure or differs from the previous one. */
@@ -205,16 +207,24 @@ public final class Checker {
         Outcome outcome = result.outcome();
         String error =
                 result.error() == null ? null : ErrorBody.shorten(result.error().replaceAll("[\\p{C}\\s]+", " "));
-        String hint = outcome == Outcome.DENIED && spec.hint() != null ? "; " + spec.hint() : "";
+        // A hint is about permissions, except that of a check which only tests another port.
+        boolean network = result.fault() == Fault.UNREACHABLE || result.fault() == Fault.TLS;
+        boolean hinted = outcome == Outcome.DENIED
+                && (!network || (write == null && !spec.ports().isEmpty()));
+        String hint = hinted && spec.hint() != null ? "; " + spec.hint() : "";
         latest = outcome == null
                 ? null
                 : new ClientCheck(
                         spec.kind(), outcome, at, seconds, error == null ? null : error + hint, result.fault());
         boolean failed = outcome == Outcome.FAILED || outcome == Outcome.TIMED_OUT;
-        timer.setIn(
-                failed
-                        ? Collections.min(List.of(RETRY_DELAY, interval))
-                        : outcome == Outcome.DENIED ? Collections.max(List.of(DENIED_DELAY, interval)) : interval);
+        if (outcome == Outcome.DENIED) {
+            Duration longest = Collections.max(List.of(DENIED_DELAY, interval));
+            timer.setIn(deniedDelay.compareTo(DENIED_DELAY) < 0 ? deniedDelay : longest);
+            deniedDelay = Collections.min(List.of(deniedDelay.multipliedBy(2), DENIED_DELAY));
+        } else {
+            timer.setIn(failed ? Collections.min(List.of(RETRY_DELAY, interval)) : interval);
+            deniedDelay = outcome == Outcome.PASSED ? RETRY_DELAY : deniedDelay;
+        }
         onResult.accept(failed || outcome != before);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.check;
 
+import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.ErrorBody;
 import io.vertx.core.Future;
@@ -12,11 +13,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sends one request. Unless the profile says otherwise, a 5xx status would stop any client, and a 3xx or 4xx status only the agent. */
+/** Sends one request. The profile's patterns classify the response, or else its status does. */
 record HttpCheck(CheckSpec spec) implements Check {
 
     private static final int MAX_BYTES = 64 * 1024;
     private static final int SERVER_ERROR = 500;
+    private static final List<String> NO_SPACE = List.of("database space exceeded", "no space left on device");
 
     record Response(int status, String body, @Nullable String explanation) {
         boolean matches(List<String> patterns) {
@@ -71,6 +73,7 @@ record HttpCheck(CheckSpec spec) implements Check {
                                 .handler(chunk -> start.appendBuffer(
                                         chunk, 0, Math.min(chunk.length(), MAX_BYTES - start.length())));
                         return response.end()
+                                .recover(cut -> Future.failedFuture("the response is incomplete"))
                                 .map(ended -> new Response(
                                         response.statusCode(),
                                         start.toString(),
@@ -87,13 +90,26 @@ record HttpCheck(CheckSpec spec) implements Check {
             return CheckResult.SKIPPED;
         }
         boolean accepted = response.matches(http.statuses());
-        if (response.matches(http.denied())
-                || !(accepted || response.matches(http.failed()) || response.status() >= SERVER_ERROR)) {
-            // The body of a 401 may repeat a credential in a form that would not be recognized.
-            return CheckResult.denied(response.status() == 401 ? "status 401" : response.text());
+        boolean failed = response.matches(http.failed());
+        // The body of a 401 may repeat a credential in a form that would not be recognized.
+        String text = response.status() == 401 ? "status 401" : response.text();
+        if (response.matches(http.denied())) {
+            return CheckResult.of(Fault.ACCESS, text);
         }
-        return accepted && !response.matches(http.failed()) && response.body().contains(http.expect())
-                ? CheckResult.PASSED
-                : CheckResult.failed(response.text());
+        if (accepted && !failed) {
+            return response.body().contains(http.expect()) ? CheckResult.PASSED : CheckResult.failed(text);
+        }
+        if (response.matches(NO_SPACE)) {
+            return CheckResult.of(Fault.NO_SPACE, text);
+        }
+        if (failed) {
+            return CheckResult.of(Fault.UNAVAILABLE, text);
+        }
+        return switch (response.status()) {
+            case 401, 403, 407, 429 -> CheckResult.of(Fault.ACCESS, text);
+            case 503 -> CheckResult.of(Fault.UNAVAILABLE, text);
+            default ->
+                response.status() < SERVER_ERROR ? CheckResult.of(Fault.SETTINGS, text) : CheckResult.failed(text);
+        };
     }
 }

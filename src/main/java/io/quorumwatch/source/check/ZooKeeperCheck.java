@@ -1,7 +1,7 @@
 package io.quorumwatch.source.check;
 
+import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
-import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.client.Endpoint;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -10,6 +10,7 @@ import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.net.ProtocolException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -35,9 +36,6 @@ final class ZooKeeperCheck implements Check {
     private static final Map<Integer, String> DENIALS =
             Map.of(-102, "NoAuth", -114, "InvalidACL", -115, "AuthFailed", -124, "AuthRequired", -125, "QuotaExceeded");
 
-    /** Until the port has given a session, it may be the wrong one, or be closed to the agent alone. */
-    private boolean portConfirmed;
-
     /** It is kept, because each client loads the TLS key again, which takes seconds on a busy host. */
     private @Nullable NetClient client;
 
@@ -45,37 +43,34 @@ final class ZooKeeperCheck implements Check {
     public Future<CheckResult> run(CheckRun run) {
         Endpoint to = run.endpoint();
         if (to.access().client().proxy() != null) {
-            return Future.succeededFuture(CheckResult.denied("a session cannot use the member's proxy"));
+            return Future.succeededFuture(CheckResult.of(Fault.SETTINGS, "a session cannot use the member's proxy"));
         }
         ConnectOptions options = new ConnectOptions()
                 .setRemoteAddress(SocketAddress.inetSocketAddress(to.port(), to.host()))
                 .setHost(to.verifiedName())
                 .setPort(to.port())
-                // A filtered port must fail before the deadline, to be recognized as unconfirmed.
-                .setTimeout((int) run.timeout().toMillis() - 500);
+                .setTimeout((int) run.timeout().toMillis() * 2);
         client = client == null ? run.vertx().createNetClient() : client;
         return (run.parameters().number("secure-client-port", 0) > 0
                         ? run.tls().map(tls -> options.setSsl(true).setSslOptions(tls))
                         : Future.succeededFuture(options))
                 .compose(client::connect)
-                .compose(socket -> converse(run, new Connection(run, socket)))
-                .otherwise(thrown -> {
-                    CheckResult result = CheckResult.of(thrown);
-                    return portConfirmed || result.outcome() == Outcome.DENIED
-                            ? result
-                            : CheckResult.denied("port " + to.port() + " has given no session yet: " + result.error());
-                });
+                .compose(socket -> converse(run, new Connection(run, socket)));
     }
 
     private Future<CheckResult> converse(CheckRun run, Connection connection) {
         // The protocol version, last zxid, timeout, session id, password and read-only flag.
         return connection
                 .exchange(encode(0, 0L, SESSION_MILLIS, 0L, "\0".repeat(16)).appendByte((byte) 0))
-                .compose(session -> {
-                    portConfirmed = true;
-                    return run.kind() == Kind.WRITE ? write(run, connection) : connection.call(1, SYNC, "/");
-                })
-                .compose(code -> connection.call(2, CLOSE).transform(closed -> Future.succeededFuture(result(code))));
+                .compose(session -> (run.kind() == Kind.WRITE ? write(run, connection) : connection.call(1, SYNC, "/"))
+                        .compose(code ->
+                                connection.call(2, CLOSE).transform(closed -> Future.succeededFuture(result(code))))
+                        .otherwise(CheckResult.failed("the server closed the session")))
+                .recover(thrown -> thrown instanceof ProtocolException
+                        ? Future.succeededFuture(CheckResult.of(
+                                Fault.SETTINGS,
+                                "port " + run.endpoint().port() + " does not speak ZooKeeper's protocol"))
+                        : Future.failedFuture(thrown));
     }
 
     /** Creates the znode if it is missing: for the digest user alone, if there is one. */
@@ -102,7 +97,7 @@ final class ZooKeeperCheck implements Check {
 
     private static CheckResult result(int code) {
         if (DENIALS.containsKey(code)) {
-            return CheckResult.denied(DENIALS.get(code));
+            return CheckResult.of(Fault.ACCESS, DENIALS.get(code));
         }
         return code == 0 || code == NODE_EXISTS ? CheckResult.PASSED : CheckResult.failed("ZooKeeper error " + code);
     }
@@ -144,6 +139,7 @@ final class ZooKeeperCheck implements Check {
         private void receive(Buffer bytes) {
             int length = received.appendBuffer(bytes).length() < 4 ? 0 : received.getInt(0);
             if (length < 0 || length > MAX_REPLY_BYTES || received.length() > 4 + MAX_REPLY_BYTES) {
+                reply.tryFail(new ProtocolException());
                 var unused = socket.close();
             } else if (received.length() >= 4 + length) {
                 reply.tryComplete(received);

@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ClusterConfig;
@@ -90,26 +91,33 @@ class ClientChecksVertxTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            statuses: [200, 404]    | 404 | none           | PASSED |
-            expect: ok              | 200 | ok             | PASSED |
-            expect: ok              | 200 | no             | FAILED | status 200: no
-            method: GET             | 500 | no leader      | FAILED | status 500: no leader
-            method: GET             | 500 | s3cr3t-t0ken?  | FAILED | status 500: REDACTED?
-            method: GET             | 401 | hunter2        | DENIED | status 401
-            hint: grant it          | 403 | no ACL         | DENIED | status 403: no ACL; grant it
-            method: GET             | 429 | slow down      | DENIED | status 429: slow down
-            failed: [full]          | 429 | disk full      | FAILED | status 429: disk full
-            denied: [500]           | 500 | no ACL         | DENIED | status 500: no ACL
-            skipped: [learner]      | 503 | is a learner   |        |
-            when: leads             | 200 | ok             |        |
+            statuses: [200, 404] | 404 | none                    | PASSED |             |
+            expect: ok           | 200 | ok                      | PASSED |             |
+            expect: ok           | 200 | no                      | FAILED |             | status 200: no
+            method: GET          | 500 | no leader               | FAILED |             | status 500: no leader
+            failed: [no leader]  | 500 | no leader               | FAILED | UNAVAILABLE | status 500: no leader
+            method: GET          | 503 | sealed                  | FAILED | UNAVAILABLE | status 503: sealed
+            method: GET          | 500 | no space left on device | FAILED | NO_SPACE    | status 500: no space left on device
+            method: GET          | 429 | database space exceeded | FAILED | NO_SPACE    | status 429: database space exceeded
+            method: GET          | 500 | s3cr3t-t0ken?           | FAILED |             | status 500: REDACTED?
+            method: GET          | 401 | hunter2                 | DENIED | ACCESS      | status 401
+            hint: grant it       | 403 | no ACL                  | DENIED | ACCESS      | status 403: no ACL; grant it
+            method: GET          | 429 | slow down               | DENIED | ACCESS      | status 429: slow down
+            method: GET          | 404 | no route                | DENIED | SETTINGS    | status 404: no route
+            failed: [full]       | 429 | disk full               | FAILED | UNAVAILABLE | status 429: disk full
+            denied: [500]        | 500 | no ACL                  | DENIED | ACCESS      | status 500: no ACL
+            skipped: [learner]   | 503 | is a learner            |        |             |
+            when: leads          | 200 | ok                      |        |             |
             """)
-    void aResponseHasAnOutcome(String keys, int status, String body, Outcome outcome, String error) throws Exception {
+    void aResponseHasAnOutcome(String keys, int status, String body, Outcome outcome, Fault fault, String error)
+            throws Exception {
         member.put("/kv/a", status, body);
 
         ClientCheck check = check(
                 "checks: {read: {path: '/kv/{member}', " + keys + "}}", "bearer-token: s3cr3t-t0ken,", member.url());
 
         assertThat(check == null ? null : check.outcome()).isEqualTo(outcome);
+        assertThat(check == null ? null : check.fault()).isEqualTo(fault);
         assertThat(check == null ? null : check.error()).isEqualTo(error);
     }
 
@@ -225,8 +233,25 @@ class ClientChecksVertxTest {
 
         assertThat(check(profile, keys, member.url()).passed()).isTrue();
         other.die();
-        assertThat(check(profile, keys, member.url()).outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(check(profile, keys, member.url()).fault()).isEqualTo(Fault.REFUSED);
         assertThat(member.requests()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, UNREACHABLE", "true,"})
+    void aClosedConnectionIsUnreachableOnlyBeforeAResponse(boolean responds, Fault fault) throws Exception {
+        FakeMember closing = FakeMember.start(vertx, (socket, request) -> {
+            var unused = socket.end(Buffer.buffer(responds ? "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nok" : ""));
+        });
+
+        ClientCheck check = check(
+                "checks: {read: {path: /kv, hint: grant it}}",
+                "",
+                closing.metrics().toString());
+
+        assertThat(check.fault()).isEqualTo(fault);
+        assertThat(check.outcome()).isEqualTo(responds ? Outcome.FAILED : Outcome.DENIED);
+        assertThat(check.error()).doesNotContain("grant it");
     }
 
     @Test

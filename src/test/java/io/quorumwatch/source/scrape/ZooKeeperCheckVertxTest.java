@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -133,17 +134,17 @@ class ZooKeeperCheckVertxTest {
     }
 
     @Test
-    void aPortThatNeverGaveASessionIsNoOutage() throws Exception {
+    void aPortWithAnotherProtocolIsAWrongSetting() throws Exception {
         speaksHttp = true;
         ClientCheck check = check("read", "");
-        assertThat(check.outcome()).isEqualTo(Outcome.DENIED);
-        assertThat(check.error()).startsWith("port " + port + " has given no session yet");
+        assertThat(check.fault()).isEqualTo(Fault.SETTINGS);
+        assertThat(check.error()).startsWith("port " + port + " does not speak ZooKeeper's protocol");
     }
 
     @Test
-    void aServerThatStopsGivingSessionsFails() throws Exception {
+    void aServerThatGivesNoSessionIsUnreachable() throws Exception {
         assertThat(check("read", "").passed()).isTrue();
         closes = true;
-        assertThat(afterScrape(ScrapeFailure.TIMEOUT).outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(afterScrape(ScrapeFailure.TIMEOUT).fault()).isEqualTo(Fault.UNREACHABLE);
     }
 }
