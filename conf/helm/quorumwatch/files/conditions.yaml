@@ -4,15 +4,16 @@ agent: [watcher-paused, journal-unwritable, notifier-failing, config-reload-fail
 consul: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
-  connections-failing, certificate-expiring, member-booting, crash-loop, watcher-blind,
-  cluster-not-ready, autopilot-unhealthy, leaders-falling, apply-backlog]
+  connections-failing, client-check-failing, certificate-expiring, member-booting,
+  crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy, leaders-falling,
+  apply-backlog]
 etcd: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
   history-diverging, history-lost, member-lagging, catch-up-stuck, commit-frozen,
   proposals-failing, fsync-slow, backend-commit-slow, peer-round-trip-slow, database-quota-low,
   database-full, corruption-alarm, revision-diverged, apply-stalled, no-serving-member,
-  member-not-serving, member-down, connections-failing, certificate-expiring, member-booting,
-  member-hung, crash-loop, watcher-blind, cluster-not-ready, grpc-requests-failing,
+  member-not-serving, member-down, connections-failing, client-check-failing, certificate-expiring,
+  member-booting, member-hung, crash-loop, watcher-blind, cluster-not-ready, grpc-requests-failing,
   grpc-error-rate-high, grpc-requests-slow, database-growing, database-fragmented,
   file-descriptors-low, requests-expensive]
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
@@ -41,20 +42,21 @@ netsy: [leader-absent, leader-multiple, leader-churn, election-fruitless, electo
 nomad: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
-  connections-failing, certificate-expiring, member-booting, crash-loop, watcher-blind,
-  cluster-not-ready, autopilot-unhealthy, leaders-falling, apply-backlog]
+  connections-failing, client-check-failing, certificate-expiring, member-booting,
+  crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy, leaders-falling,
+  apply-backlog]
 patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, member-lagging,
   catch-up-stuck, no-serving-member, member-not-serving, member-down, connections-failing,
-  certificate-expiring, crash-loop, watcher-blind, cluster-not-ready, postgres-stopped,
-  dcs-unreachable, patroni-stuck, sync-standby-missing, replica-not-streaming, replay-behind,
-  failover-paused]
+  client-check-failing, certificate-expiring, crash-loop, watcher-blind, cluster-not-ready,
+  postgres-stopped, dcs-unreachable, patroni-stuck, sync-standby-missing, replica-not-streaming,
+  replay-behind, failover-paused]
 vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
-  connections-failing, certificate-expiring, crash-loop, watcher-blind, cluster-not-ready,
-  node-sealed, node-removed, node-uninitialized, audit-failing, requests-stuck, autopilot-unhealthy,
-  apply-backlog, file-descriptors-low]
+  connections-failing, client-check-failing, certificate-expiring, crash-loop, watcher-blind,
+  cluster-not-ready, node-sealed, node-removed, node-uninitialized, audit-failing,
+  requests-stuck, autopilot-unhealthy, apply-backlog, file-descriptors-low]
 zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, no-serving-member, member-not-serving,
@@ -69,5 +71,5 @@ zksync: [member-down, connections-failing, certificate-expiring, member-booting,
 zookeeper: [leader-absent, leader-multiple, leader-churn, bond-missing, partition,
   bond-flapping, quorum-lost, quorum-margin, voter-unwatched, member-lagging, catch-up-stuck,
   fsync-slow, no-serving-member, member-not-serving, member-down, connections-failing,
-  certificate-expiring, member-booting, watcher-blind, cluster-not-ready, digest-mismatch,
-  connections-rejected, file-descriptors-low]
+  client-check-failing, certificate-expiring, member-booting, watcher-blind, cluster-not-ready,
+  digest-mismatch, connections-rejected, file-descriptors-low]

@@ -170,6 +170,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: The Primary''s chunk buffer is filling up{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The buffer holds more than 3145728 bytes and is not being flushed. A Primary that cannot flush a full buffer stops accepting writes. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchClientCheckFailing
+        expr: quorumwatch:condition_firing:alerting{condition="client-check-failing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the agent''s own client check keeps failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: A check is denied, locked, misconfigured, or fails while other clients write. It no longer detects outages. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchClientRequestsSlow
         expr: quorumwatch:condition_firing:alerting{condition="client-requests-slow"}
         labels:

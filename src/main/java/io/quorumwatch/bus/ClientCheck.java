@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param at when the check started
  * @param seconds how long it took
  * @param error the server's own explanation, or else why there was no response; null if the check passed
- * @param fault the kind of error; null if the check passed or timed out, or if the error is not recognized
+ * @param fault the kind of error; null if the check passed or got no response, or if the error is not recognized
  */
 public record ClientCheck(
         Kind kind,
@@ -56,6 +56,8 @@ public record ClientCheck(
         UNREACHABLE(Outcome.DENIED),
         /** The check waits for a lock on its own table or key. */
         LOCK(Outcome.DENIED),
+        /** No connection was opened in time, as when a firewall drops packets. */
+        FILTERED(Outcome.TIMED_OUT),
         /** Nothing listens on the port. */
         REFUSED(Outcome.FAILED),
         /** The server has no connection left for any client. */
@@ -86,7 +88,7 @@ public record ClientCheck(
         return outcome == Outcome.PASSED;
     }
 
-    /** Whether other clients would have failed too. */
+    /** Whether other clients would have failed too, as far as the check alone shows. */
     public boolean failed() {
         return outcome == Outcome.FAILED || outcome == Outcome.TIMED_OUT;
     }

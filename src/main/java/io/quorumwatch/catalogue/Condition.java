@@ -162,6 +162,8 @@ public enum Condition implements ConditionSpec {
             minutes(5),
             "a running member does not accept new connections",
             "Client requests fail"),
+    CLIENT_CHECK_FAILING(
+            Concern.MEMBER, seconds(10), null, "the agent's own client check keeps failing", "Client requests fail"),
     CERTIFICATE_EXPIRING(
             Concern.MEMBER, AT_ONCE, AT_ONCE, "a member's TLS certificate expires soon or has expired", "Certificates"),
     MEMBER_BOOTING(
@@ -367,6 +369,7 @@ public enum Condition implements ConditionSpec {
                     APPLY_STALLED,
                     NO_SERVING_MEMBER,
                     MEMBER_NOT_SERVING,
+                    CLIENT_CHECK_FAILING,
                     PROPOSALS_FAILING,
                     FSYNC_SLOW,
                     BACKEND_COMMIT_SLOW,

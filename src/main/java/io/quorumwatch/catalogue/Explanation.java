@@ -109,6 +109,8 @@ public final class Explanation {
                 "A voter is cut off, stalled, lagging, silent or failing its health check. Unless it restarts, the "
                         + "condition stays active until it has served for 30 seconds.";
             case CONNECTIONS_FAILING -> "A member responds on the agent's existing connection, but not on a new one.";
+            case CLIENT_CHECK_FAILING ->
+                "A check is denied, locked, misconfigured, or fails while other clients write. It no longer detects outages.";
             case CERTIFICATE_EXPIRING ->
                 "A member's TLS certificate expires in less than {certificate-warning-hours} hours. It pages "
                         + "below {certificate-page-hours} hours. After expiry, new connections fail. The agent's client "

@@ -77,7 +77,7 @@ public final class ClusterState {
         positions = before.positions;
         ObservedMember previous = before.members.get(position);
         ObservedMember member =
-                previous.with(Readings.withoutAliases(received, before.membership.duplicates()), plan.staleAfter());
+                previous.with(Readings.withoutAliases(received, before.membership.duplicates()), before);
         List<ObservedMember> next = new ArrayList<>(before.members);
         next.set(position, member);
         members = Collections.unmodifiableList(next);
@@ -151,10 +151,15 @@ public final class ClusterState {
         }
         List<ObservedMember> retained = new ArrayList<>();
         List<ServingHistory> served = new ArrayList<>();
+        boolean sameChecks =
+                changed.cluster().parameters().equals(plan.cluster().parameters())
+                        && Objects.equals(
+                                changed.cluster().options().writeCheck(),
+                                plan.cluster().options().writeCheck());
         for (MemberConfig config : changed.members()) {
             ObservedMember known = member(config.name());
             boolean same = known != null && known.config().isSameMember(config);
-            retained.add(known != null && same ? known.with(config) : new ObservedMember(config));
+            retained.add(known != null && same ? known.with(config, sameChecks) : new ObservedMember(config));
             served.add(same ? servingHistory(config.name()) : ServingHistory.NONE);
         }
         return new ClusterState(

@@ -8,7 +8,6 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.Instants;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -39,6 +38,7 @@ public final class ObservedMember {
     private final @Nullable MemberReading latest;
     private final Successes successes;
     private final Connectivity connectivity;
+    private final CheckHistory checks;
     private final int failures;
 
     /** The part that a failed scrape leaves unchanged. */
@@ -55,7 +55,7 @@ public final class ObservedMember {
     }
 
     ObservedMember(MemberConfig config) {
-        this(config, null, Successes.NONE, Connectivity.NONE, 0);
+        this(config, null, Successes.NONE, Connectivity.NONE, CheckHistory.NONE, 0);
     }
 
     private ObservedMember(
@@ -63,35 +63,53 @@ public final class ObservedMember {
             @Nullable MemberReading latest,
             Successes successes,
             Connectivity connectivity,
+            CheckHistory checks,
             int failures) {
         this.config = config;
         this.latest = latest;
         this.successes = successes;
         this.connectivity = connectivity;
+        this.checks = checks;
         this.failures = failures;
     }
 
-    ObservedMember with(MemberConfig changed) {
-        return changed.equals(config) ? this : new ObservedMember(changed, latest, successes, connectivity, failures);
+    /** A check that passed with other settings has not passed with these. */
+    ObservedMember with(MemberConfig changed, boolean sameCheckSettings) {
+        return changed.equals(config) && sameCheckSettings
+                ? this
+                : new ObservedMember(
+                        changed,
+                        latest,
+                        successes,
+                        connectivity,
+                        sameCheckSettings ? checks : checks.unproven(),
+                        failures);
     }
 
-    ObservedMember with(MemberReading reading, Duration staleAfter) {
+    ObservedMember with(MemberReading reading, ClusterState before) {
+        CheckHistory checked = checks.with(reading, successes.last(), before);
         if (!reading.seen()) {
             return new ObservedMember(
-                    config, reading, successes, connectivity.with(reading), failures + (reading.extra() ? 0 : 1));
+                    config,
+                    reading,
+                    successes,
+                    connectivity.with(reading),
+                    checked,
+                    failures + (reading.extra() ? 0 : 1));
         }
         Instant at = reading.answeredAt();
         MemberReading previous = successes.last();
         AddressHistory address = successes.address().with(previous, reading);
         MemberReading usable = address.isShared(at) ? Readings.clusterWide(reading) : reading;
         Lifecycle lifecycle = lifecycle().with(previous, usable, reachable(at));
-        Instant staleAt = at.plus(staleAfter).plusMillis(1);
+        Instant staleAt = at.plus(before.plan().staleAfter()).plusMillis(1);
         return new ObservedMember(
                 config,
                 usable,
                 new Successes(
                         usable, previous, staleAt, lifecycle, participation().with(usable), address),
                 connectivity.with(usable),
+                checked,
                 0);
     }
 
@@ -146,6 +164,23 @@ public final class ObservedMember {
     /** The client checks of the latest reading, even if its scrape failed. */
     public List<ClientCheck> checks() {
         return latest == null ? List.of() : latest.status().checks();
+    }
+
+    /** Those of {@link #checks()} that did not pass, and what each means. */
+    public List<CheckFailure> checkFailures() {
+        return checks.failures();
+    }
+
+    /** Those of {@link #checks()} that show that clients fail. */
+    public List<ClientCheck> outageChecks() {
+        return checkFailures().stream()
+                .filter(failure -> failure.meaning() == CheckFailure.Meaning.OUTAGE)
+                .map(CheckFailure::check)
+                .toList();
+    }
+
+    CheckHistory checkHistory() {
+        return checks;
     }
 
     /** The error of the latest scrape if the member's certificate is outside its validity period, so that every client rejects it. */

@@ -158,8 +158,8 @@ final class ServiceEvidence {
             return Reason.NO_LEADER;
         }
         boolean writesFail = members.stream()
-                .flatMap(member -> member.checks().stream())
-                .anyMatch(check -> check.kind() == ClientCheck.Kind.WRITE && check.failed());
+                .flatMap(member -> member.outageChecks().stream())
+                .anyMatch(check -> check.kind() == ClientCheck.Kind.WRITE);
         return writesFail ? Reason.WRITES_FAILING : Reason.MEMBERS_FAILING;
     }
 

@@ -175,16 +175,10 @@ final class Symptoms {
                 && !reportsFailure();
     }
 
-    /** A client check whose latest run failed. A read that only ran out of time does not count while the member makes progress. */
+    /** The first client check that shows that clients fail. */
     @Nullable
     ClientCheck failedCheck() {
-        for (ClientCheck check : member.checks()) {
-            boolean slow = check.kind() == ClientCheck.Kind.READ && check.outcome() == ClientCheck.Outcome.TIMED_OUT;
-            if (check.failed() && !(slow && makesProgress())) {
-                return check;
-            }
-        }
-        return null;
+        return failsCheck(member) ? member.outageChecks().get(0) : null;
     }
 
     /** Whether the member has a fault that, in a leader, stops the writes of all members. */
@@ -196,7 +190,7 @@ final class Symptoms {
     }
 
     static boolean failsCheck(ObservedMember member) {
-        return member.checks().stream().anyMatch(ClientCheck::failed);
+        return !member.outageChecks().isEmpty();
     }
 
     /** Whether the latest request that needs a leader with a quorum succeeded. */

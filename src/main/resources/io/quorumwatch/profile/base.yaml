@@ -5,4 +5,5 @@ conditions:
 
 restart-advice:
   # Renewing a certificate may need a restart. An expired one blocks restarts regardless.
-  ignore: [certificate-expiring]
+  # A failing check blocks them only if clients may be affected.
+  ignore: [certificate-expiring, client-check-failing]

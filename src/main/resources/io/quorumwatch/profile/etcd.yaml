@@ -102,6 +102,9 @@ group-signals:
     - {metrics: [etcd_debugging_mvcc_put_total]}
 
 signals:
+  # A write check that fails is not among them.
+  client-writes:
+    - {metrics: [grpc_server_handled_total], how: sum, labels: {grpc_code: OK, grpc_method: [Put, Txn]}}
   open-fds:
     - {metrics: [process_open_fds]}
   max-fds:

@@ -60,6 +60,8 @@ signals:
     - {metrics: [last_processed_zxid], how: derived, only-when-leading: true, by-one-member: true}
   followers: [{request: monitor, field: /synced_followers, only-when-leading: true, by-one-member: true}]
   client-port: [{request: configuration, field: /client_port}]
+  # The writes and sessions of this server's own clients.
+  write-activity: [{request: monitor, field: /cnt_updatelatency}]
   rejected-connections: [{request: monitor, field: /connection_rejected}]
   fsyncs: [{request: monitor, field: /cnt_fsynctime}]
   fsync-milliseconds: [{request: monitor, field: /sum_fsynctime}]

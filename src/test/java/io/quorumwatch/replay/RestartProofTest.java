@@ -136,6 +136,7 @@ class RestartProofTest {
     void oneFailedCheckOfAPeerRefusesAndAPassedCheckShowsAMemberRunning() {
         Model model = new Model(false, 3);
         Node checked = model.nodes.get(1);
+        checked.check = ClientCheck.Outcome.PASSED;
         model.run(5);
         checked.check = ClientCheck.Outcome.FAILED;
         model.run(1);

@@ -221,7 +221,12 @@ class ServiceTest {
     }
 
     private List<ClientCheck> check(Kind kind, Outcome outcome) {
-        return List.of(
-                new ClientCheck(kind, outcome, now, 0, outcome == Outcome.PASSED ? null : "no space left on device"));
+        return List.of(new ClientCheck(
+                kind,
+                outcome,
+                now,
+                0,
+                outcome == Outcome.PASSED ? null : "error",
+                outcome == Outcome.FAILED ? ClientCheck.Fault.NO_SPACE : null));
     }
 }

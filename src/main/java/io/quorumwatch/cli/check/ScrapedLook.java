@@ -125,7 +125,9 @@ final class ScrapedLook {
         List<ConfigWarning> warnings = new ArrayList<>();
         succeeded.sort(Comparator.comparing(scrape -> scrape.member().name()));
         succeeded.forEach(scrape -> warnings.addAll(SetupAdvice.version(cluster, profile, scrape)));
-        warnings.addAll(scraper.check(cluster, observed));
+        List<ConfigWarning> failedChecks = scraper.check(cluster, observed);
+        passed &= failedChecks.isEmpty();
+        warnings.addAll(failedChecks);
         warnings.addAll(MemberCoverage.warnings(cluster, profile, observed, failed));
         return warnings;
     }

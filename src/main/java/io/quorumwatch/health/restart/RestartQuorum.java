@@ -1,12 +1,12 @@
 package io.quorumwatch.health.restart;
 
-import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.health.MemberState;
+import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
@@ -221,7 +221,7 @@ final class RestartQuorum {
         if (Objects.equals(status.healthy(), false) || status.connectionFailed()) {
             return "its health probe fails or times out";
         }
-        if (member.checks().stream().anyMatch(ClientCheck::failed)) {
+        if (member.checkFailures().stream().anyMatch(CheckFailure::castsDoubt)) {
             return "its client check fails or times out";
         }
         if (status.alarmed()) {

@@ -10,6 +10,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.CheckFailure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,9 +37,7 @@ final class ClientCheckDiagnosis implements Diagnosis {
             if (file.leaders().contains(member.name())
                     && member.answers()
                     && file.stands(Condition.NO_SERVING_MEMBER)) {
-                member.history().observed().checks().stream()
-                        .filter(ClientCheck::failed)
-                        .forEach(check -> hypotheses.add(failing(member, check)));
+                member.history().observed().outageChecks().forEach(check -> hypotheses.add(failing(member, check)));
             }
         }
         return hypotheses;
@@ -73,12 +72,15 @@ final class ClientCheckDiagnosis implements Diagnosis {
     private static Hypothesis failing(MemberCase leader, ClientCheck check) {
         String error =
                 "The " + check.kind().word() + " check through " + leader.name() + " fails: \"" + check.error() + "\".";
+        String fault = CheckFailure.timedOut(check)
+                ? "timeout"
+                : check.fault() == null ? "" : check.fault().word();
         return new Hypothesis(
                 FAILING,
                 leader.name(),
                 List.of(new Fact(Truth.TRUE, () -> error)),
                 List.of(),
                 List.of(),
-                () -> Step.of(FAILING, leader).with("error", error));
+                () -> Step.of(FAILING, leader).with("error", error).with("fault", fault));
     }
 }

@@ -73,6 +73,9 @@ final class CatalogueParser {
         if (traits.topology() == Topology.EXTERNAL) {
             settings.put(Condition.SPLIT_BRAIN_RISK.key(), ON);
         }
+        if (layers.files().stream().anyMatch(file -> file.root().has("checks"))) {
+            settings.put(Condition.CLIENT_CHECK_FAILING.key(), ON);
+        }
         for (ProfileLayer file : layers.files()) {
             conditionKeys.addAll(file.root().get("rules").keys());
             file.root().get("limits").entries().forEach(this::readLimit);

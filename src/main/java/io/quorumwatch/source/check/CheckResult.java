@@ -32,6 +32,7 @@ record CheckResult(
     static final CheckResult SKIPPED = new CheckResult(null, null);
     static final CheckResult TIMED_OUT =
             new CheckResult(Outcome.TIMED_OUT, "no response within " + Checker.TIMEOUT.toSeconds() + " s");
+    static final CheckResult FILTERED = of(Fault.FILTERED, "connecting to the port timed out");
 
     static CheckResult of(Fault fault, String error) {
         return new CheckResult(fault.outcome(), error, fault);
@@ -49,11 +50,12 @@ record CheckResult(
     static CheckResult of(Throwable thrown) {
         String text = Objects.requireNonNullElse(TlsTrouble.of(thrown), "the connection was closed");
         if (has(thrown, ConnectTimeoutException.class)
-                || has(thrown, SslHandshakeTimeoutException.class)
-                || has(thrown, TimeoutException.class)
                 // The JDK reports the kernel's connect timeout with the type of a refusal.
                 || (thrown instanceof ConnectException
                         && String.valueOf(thrown.getMessage()).contains("timed out"))) {
+            return FILTERED;
+        }
+        if (has(thrown, SslHandshakeTimeoutException.class) || has(thrown, TimeoutException.class)) {
             return TIMED_OUT;
         }
         if (has(thrown, AccessUnreadable.class)) {

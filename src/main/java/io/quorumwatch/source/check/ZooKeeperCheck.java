@@ -49,7 +49,8 @@ final class ZooKeeperCheck implements Check {
                 .setRemoteAddress(SocketAddress.inetSocketAddress(to.port(), to.host()))
                 .setHost(to.verifiedName())
                 .setPort(to.port())
-                .setTimeout((int) run.timeout().toMillis() * 2);
+                // A filtered port must fail before the deadline, to be told from a server that hangs.
+                .setTimeout((int) run.timeout().toMillis() - 500);
         client = client == null ? run.vertx().createNetClient() : client;
         return (run.parameters().number("secure-client-port", 0) > 0
                         ? run.tls().map(tls -> options.setSsl(true).setSslOptions(tls))

@@ -147,6 +147,7 @@ public final class MemberRules implements Rules {
         }
         DownPart.assess(now, view.plan(), member, findings);
         ConnectionRules.assess(now, view.plan(), member, findings);
+        ClientCheckRules.assess(now, view, member, findings);
         if (member.inCommittee() || member.signals().has(Signal.IN_GROUP)) {
             assessBooting(now, member, findings);
         }

@@ -4,6 +4,7 @@ import static io.quorumwatch.catalogue.Condition.APPLY_STALLED;
 import static io.quorumwatch.catalogue.Condition.MEMBER_NOT_SERVING;
 import static io.quorumwatch.catalogue.Condition.NO_SERVING_MEMBER;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
@@ -97,7 +98,15 @@ final class ServingRules implements RaftRules.Part {
     private static void assessMember(Instant now, ClusterView view, MemberView member, Findings findings) {
         Serving serving = view.state().serving(member.name(), now);
         Instant since = Objects.requireNonNullElse(serving.since(), now);
-        Supplier<Map<String, Object>> evidence = () -> Map.of("reason", serving.label());
+        Supplier<Map<String, Object>> evidence = () -> new Evidence()
+                .with("reason", serving.label())
+                .with(
+                        "error",
+                        member.observed().outageChecks().stream()
+                                .findFirst()
+                                .map(ClientCheck::error)
+                                .orElse(null))
+                .get();
         Stability stability = view.state().stability(member.name());
         if (member.learns()) {
             findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);

@@ -196,9 +196,23 @@ causes:
   client-requests-failing:
     summary: There is a {term:leader}, but the agent's client checks fail.
     explains: [no-serving-member, member-not-serving, commit-frozen, proposals-failing]
-    remedy: >-
-      {detail.error} Check the disk of {member} on {host} (`df`, `iostat -x 1 5`, `dmesg | tail`) and the load from clients.
-      {log:error|warn|timed out}.
+    remedy:
+      - if: [detail.fault=read_only]
+        step: "{detail.error} Find out which setting makes {member} read-only, and why it was set, before you change it."
+      - if: [detail.fault=no_space]
+        step: "{detail.error} Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete its data or log files."
+      - if: [detail.fault=connection_limit]
+        step: "{detail.error} Find the clients that hold the connections of {member} (`ss -tn` on {host}), and close idle ones."
+      - if: [detail.fault=refused]
+        step: &port "{detail.error} Check that {member} listens on its client port (`ss -ltn` on {host}), and that no firewall blocks it."
+      - {if: [detail.fault=filtered], step: *port}
+      - if: [detail.fault=certificate_expired]
+        step: "{detail.error} Renew the certificate of the client port of {member}."
+      - if: [detail.fault=timeout]
+        step: >-
+          {detail.error} Check the disk of {member} on {host} (`df`, `iostat -x 1 5`, `dmesg | tail`) and the load from clients.
+          {log:error|warn|timed out}.
+      - "{detail.error} Start from that error. {log:error|warn|timed out}."
   unknown:
     summary: No known cause matches the evidence.
     remedy: >-
@@ -268,6 +282,9 @@ remedies:
         connect to its peer port.
     - if: [detail.reason=starting]
       step: "{member} has not finished starting. {log:error|warn|snapshot}."
+    - if: [detail.reason=unhealthy, detail.error]
+      step: >-
+        The client check through {member} fails: "{detail.error}". {log:error|warn|timed out}.
     - if: [detail.reason=unhealthy]
       step: "{member} fails its own health check or accepts no new connections. {log:health|error|timed out}."
     - Check that {member} is running on {host} and that its network is stable (`mtr`).
@@ -288,6 +305,22 @@ remedies:
   certificate-expiring.first:
     - step: [*renew, "If that one is valid for longer, renew the agent's client certificate (`tls.cert-file`)."]
   crash-loop: To find out why it keeps exiting, {exit-log}.
+  client-check-failing:
+    - if: [detail.reason=setup]
+      step: >-
+        The {detail.check} check has never passed through {member}: "{detail.error}". Correct its settings, and test them with
+        `quorumwatch check --live FILE`. If they are right, check that clients can use {member}.
+    - if: [detail.reason=locked]
+      step: >-
+        The {detail.check} check waits for a lock on its own table or key: "{detail.error}". Other clients need not be affected. Find the
+        session that holds the lock on {member}.
+    - if: [detail.reason=agent_only]
+      step: >-
+        Other clients write through {member}, but the {detail.check} check fails: "{detail.error}". Check whether a new client can connect,
+        from the agent's host and from another.
+    - >-
+      The {detail.check} check through {member} used to pass, and now fails: "{detail.error}". Clients may be affected too, so test one.
+      Then check for expired credentials, and for recent changes to access rules and connection limits.
   connections-failing:
     - if: [detail.failure=tls]
       step: New TLS connections fail. {certificate}.

@@ -91,6 +91,29 @@ class ServiceCausesTest {
                 .advises("client-requests-failing", "The write check through m1 fails: \"no space\"");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "READ_ONLY, which setting makes m1 read-only",
+        "NO_SPACE, free space",
+        "CONNECTION_LIMIT, hold the connections",
+        "REFUSED, listens on its client port",
+        "FILTERED, listens on its client port",
+        "CERTIFICATE_EXPIRED, Renew the certificate",
+        "UNAVAILABLE, Start from that error"
+    })
+    void theStepFollowsTheError(ClientCheck.Fault fault, String step) {
+        Case cluster = Case.of("etcd", 3);
+        ClientCheck check =
+                new ClientCheck(ClientCheck.Kind.WRITE, fault.outcome(), cluster.now(), 0.1, "error", fault);
+        cluster.status(checked(cluster, ClientCheck.Outcome.PASSED), "m1", "m2", "m3")
+                .passes(1)
+                .status(MemberStatus.NONE.withChecks(List.of(check)), "m1", "m2", "m3")
+                .passes(1)
+                .fires("no-serving-member")
+                .ranking()
+                .advises("client-requests-failing", step);
+    }
+
     @Test
     void aKnownFaultRanksAboveFailingWrites() {
         Case cluster = Case.of("etcd", 3);
@@ -121,7 +144,12 @@ class ServiceCausesTest {
 
     private static MemberStatus checked(Case cluster, ClientCheck.Outcome outcome) {
         String error = outcome == ClientCheck.Outcome.PASSED ? null : "no space";
-        return MemberStatus.NONE.withChecks(
-                List.of(new ClientCheck(ClientCheck.Kind.WRITE, outcome, cluster.now(), 0.1, error)));
+        return MemberStatus.NONE.withChecks(List.of(new ClientCheck(
+                ClientCheck.Kind.WRITE,
+                outcome,
+                cluster.now(),
+                0.1,
+                error,
+                error == null ? null : ClientCheck.Fault.NO_SPACE)));
     }
 }

@@ -1,0 +1,97 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.ClientCheck.Fault;
+import io.quorumwatch.bus.ClientCheck.Kind;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.state.CheckFailure.Others;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one member's client checks have shown, and the evidence that they are weighed against. Immutable.
+ *
+ * @param passed the kinds of check that have passed through this member
+ * @param writes the latest scrapes in which a counter of client writes grew, oldest first
+ */
+record CheckHistory(Set<Kind> passed, List<Instant> writes, List<CheckFailure> failures) {
+
+    static final CheckHistory NONE = new CheckHistory(Set.of(), List.of(), List.of());
+
+    /** The profile's counters for {@link Others#SERVED} and {@link Others#ACTIVE}. */
+    private static final String CLIENT_WRITES = "client-writes";
+
+    private static final String WRITE_ACTIVITY = "write-activity";
+
+    /** Background work, such as a checkpoint, moves a counter once or twice. Clients keep it moving. */
+    private static final int SUSTAINED = 3;
+
+    private static final Duration RECENT = Duration.ofSeconds(5);
+
+    /** These depend on the member's address, so a check that passes elsewhere says nothing about them. */
+    private static final Set<Fault> OF_ADDRESS =
+            EnumSet.of(Fault.REFUSED, Fault.FILTERED, Fault.UNREACHABLE, Fault.TLS);
+
+    /** The history after a reading. The cluster and {@code previous}, the last successful reading, do not contain it yet. */
+    CheckHistory with(MemberReading reading, @Nullable MemberReading previous, ClusterState cluster) {
+        List<ClientCheck> checks = reading.status().checks();
+        if (checks.isEmpty() && failures.isEmpty()) {
+            return this;
+        }
+        String counter = reading.signals().has(CLIENT_WRITES) ? CLIENT_WRITES : WRITE_ACTIVITY;
+        boolean grew = previous != null
+                && reading.signals().get(counter) > previous.signals().get(counter);
+        List<Instant> moves = grew
+                ? Stream.concat(writes.stream().skip(writes.size() / SUSTAINED), Stream.of(reading.answeredAt()))
+                        .toList()
+                : writes;
+        Others others = !isSustained(moves, reading.answeredAt(), cluster.plan().staleAfter())
+                ? Others.NOTHING
+                : counter.equals(CLIENT_WRITES) ? Others.SERVED : Others.ACTIVE;
+        Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+        kinds.addAll(passed);
+        List<CheckFailure> failing = new ArrayList<>();
+        for (ClientCheck check : checks) {
+            if (check.passed()) {
+                kinds.add(check.kind());
+            } else {
+                failing.add(new CheckFailure(
+                        check, CheckFailure.weigh(check, hasPassed(check, cluster), others), failingSince(check)));
+            }
+        }
+        return new CheckHistory(kinds, moves, List.copyOf(failing));
+    }
+
+    CheckHistory unproven() {
+        return new CheckHistory(Set.of(), writes, failures);
+    }
+
+    private static boolean isSustained(List<Instant> moves, Instant now, Duration staleAfter) {
+        Duration recent = staleAfter.compareTo(RECENT) > 0 ? staleAfter : RECENT;
+        return moves.size() == SUSTAINED
+                && moves.get(0).isAfter(now.minus(recent.multipliedBy(SUSTAINED)))
+                && moves.get(SUSTAINED - 1).isAfter(now.minus(recent));
+    }
+
+    /** Members share their settings, so a new leader's first write check is not taken for a set-up problem. */
+    private boolean hasPassed(ClientCheck check, ClusterState cluster) {
+        return OF_ADDRESS.contains(check.fault())
+                ? !passed.isEmpty()
+                : cluster.members().stream()
+                        .anyMatch(member -> member.checkHistory().passed.contains(check.kind()));
+    }
+
+    private Instant failingSince(ClientCheck check) {
+        return failures.stream()
+                .filter(failure -> failure.check().kind() == check.kind())
+                .map(CheckFailure::since)
+                .findFirst()
+                .orElse(check.at());
+    }
+}

@@ -1,0 +1,57 @@
+package io.quorumwatch.replay;
+
+import static io.quorumwatch.bus.HealthStatus.NOT_READY;
+import static io.quorumwatch.replay.Replayed.END;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Severity;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What failing client checks mean in recordings of real servers. They predate typed faults, so no error is recognized. */
+@Tag("simulation")
+class CheckRecordingsTest {
+
+    @Test
+    void aCheckThatIsLockedOutWarnsAndQuotesTheServer() {
+        Replayed run = Replayed.of("findings/patroni/pg-hba");
+        Incident incident = run.incidentAt(70);
+
+        assertThat(run.healthBetween(1, END)).doesNotContain(NOT_READY);
+        assertThat(incident.severity()).isEqualTo(Severity.WARNING);
+        assertThat(incident.firstCause().next()).contains("no pg_hba.conf entry", "Clients may be affected too");
+        assertThat(run.adviceAt(70, "pg-1").safe()).isTrue();
+    }
+
+    /** The write check never passes. From second 47 the login check is rejected too, while the application writes. */
+    @Test
+    void aPoolerThatRejectsOnlyTheAgentIsNoOutage() {
+        Replayed run = Replayed.of("findings/patroni/pgbouncer");
+
+        assertThat(run.healthBetween(1, END)).doesNotContain(NOT_READY);
+        assertThat(run.incidents()).noneMatch(incident -> incident.severity().pages());
+        assertThat(run.incidentAt(20).firstCause().next())
+                .contains("has never passed", "unsupported startup parameter");
+        assertThat(run.incidentAt(60).firstCause().next()).contains("Other clients write through pg-2", "SSL required");
+    }
+
+    @Test
+    void aReadOnlyPrimaryPagesWithoutBlamingItsDisk() {
+        Incident incident = Replayed.of("findings/patroni/read-only").incidentAt(50);
+
+        assertThat(incident.severity()).isEqualTo(Severity.PAGE);
+        assertThat(incident.firstCause().next())
+                .contains("read-only transaction")
+                .doesNotContain("disk");
+    }
+
+    @Test
+    void followersWhoseReadsTimeOutDoNotServeAlthoughRaftAdvances() {
+        Replayed run = Replayed.of("findings/consul/leader-gossip-blocked");
+
+        assertThat(run.incidentAt(60).impact().members()).containsOnlyKeys("consul-1", "consul-2");
+        assertThat(run.incidentAt(60).firstCause().next()).contains("no response within 5 s");
+        assertThat(run.healthBetween(5, END)).doesNotContain(NOT_READY);
+    }
+}
