@@ -16,7 +16,6 @@ import io.quorumwatch.source.scrape.ClusterChecks;
 import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
-import io.quorumwatch.source.scrape.MemberListProbe;
 import io.quorumwatch.source.scrape.PageFormat;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ProbeResult;
@@ -179,8 +178,8 @@ final class OneShotScraper implements AutoCloseable {
     /** Interprets successful scrapes of one cluster, after requesting each member's member list if the profile has one. */
     List<Observation> observe(ClusterConfig cluster, List<Look> scrapes) {
         LookReader reader = Profiles.load().readerFor(cluster);
-        ProbePlan plan = reader.probes();
-        ProbePlan.MemberList list = cluster.options().probeEvery() == null ? null : plan.memberList();
+        ProbePlan.MemberList list =
+                cluster.options().probeEvery() == null ? null : reader.probes().memberList();
         if (list == null) {
             // A reader repeats the last member list that it saw, so each member gets its own.
             Profile profile = Profiles.load().profile(cluster);
@@ -194,13 +193,16 @@ final class OneShotScraper implements AutoCloseable {
                                     .read(scrape)))
                     .toList();
         }
-        List<Future<ProbeResult>> probes =
-                scrapes.stream().map(scrape -> probe(scrape.member(), plan)).toList();
+        ClusterChecks checks = checks(cluster, reader);
+        List<Future<ProbeResult>> probes = scrapes.stream()
+                .map(scrape -> checks.listMembers(scrape.member(), list))
+                .toList();
         List<Observation> observations = new ArrayList<>();
         for (int i = 0; i < scrapes.size(); i++) {
             ProbeResult result = AgentRun.await(
                     probes.get(i),
-                    MemberListProbe.TIMEOUT.plus(SLACK),
+                    // The request, a login and the request again.
+                    ClusterChecks.LIST_TIMEOUT.multipliedBy(3).plus(SLACK),
                     failure -> CommandFailure.failed("cannot request the member list: " + failure));
             Look scrape = scrapes.get(i).withProbe(result);
             observations.add(new Observation(scrape.member(), reader.read(scrape), list.urls(result)));
@@ -210,13 +212,7 @@ final class OneShotScraper implements AutoCloseable {
 
     /** Runs each client check that the configuration allows once, and warns of those that do not pass. */
     List<ConfigWarning> check(ClusterConfig cluster, List<Observation> observed) {
-        ClusterChecks checks = new ClusterChecks(
-                vertx,
-                cluster,
-                Profiles.load().readerFor(cluster),
-                ScrapeSettings.forVersion(Version.TEXT),
-                clock,
-                () -> false);
+        ClusterChecks checks = checks(cluster, Profiles.load().readerFor(cluster));
         List<Future<List<ConfigWarning>>> results = new ArrayList<>();
         for (Observation each : observed) {
             for (Checker checker : checks.of(each.member(), news -> {})) {
@@ -235,10 +231,8 @@ final class OneShotScraper implements AutoCloseable {
                 .toList();
     }
 
-    private Future<ProbeResult> probe(MemberConfig member, ProbePlan plan) {
-        return Future.future(result -> vertx.runOnContext(
-                ignored -> MemberListProbe.run(vertx, member, plan, ScrapeSettings.forVersion(Version.TEXT), clock)
-                        .onComplete(result)));
+    private ClusterChecks checks(ClusterConfig cluster, LookReader reader) {
+        return new ClusterChecks(vertx, cluster, reader, ScrapeSettings.forVersion(Version.TEXT), clock, () -> false);
     }
 
     private Scrape next(BlockingQueue<Scrape> ended, long deadlineNanos) {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quorumwatch.bus.MemberStatus.Peer;
+import io.quorumwatch.source.check.TokenLogin;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ProbePlan.Request;
 import io.quorumwatch.source.scrape.ProbeResult;
@@ -15,11 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that the agent sends to etcd's HTTP API. None of them changes keys, members or alarms. */
-final class EtcdApi implements ProbePlan.Login, ProbePlan.MemberList {
+final class EtcdApi implements ProbePlan.MemberList {
 
     /** Gets a 404 without touching Raft or the database, so it tests only the connection. In 3.6, even /version waits for the database. */
     private static final Request CONNECT = new Request("connect", "v3/", null);
@@ -31,13 +30,15 @@ final class EtcdApi implements ProbePlan.Login, ProbePlan.MemberList {
     /** Goes through the Raft log, which also exposes a stalled apply loop on an idle cluster. */
     static final Request ALARMS = new Request("alarms", "v3/maintenance/alarm", "{\"action\":\"GET\"}");
 
+    private static final TokenLogin LOGIN = new TokenLogin(
+            "v3/auth/authenticate",
+            List.of("invalid auth token", "user name is empty", "revision of auth store is old"));
+
     /** Requests that block without a quorum come after the member list. */
     static final ProbePlan PLAN =
-            new ProbePlan(List.of(CONNECT, MEMBERS, HEALTH, STATUS, ALARMS), new EtcdApi(), new EtcdApi());
+            new ProbePlan(List.of(CONNECT, MEMBERS, HEALTH, STATUS, ALARMS), LOGIN, new EtcdApi());
 
     private static final ObjectReader JSON = new ObjectMapper().readerFor(JsonNode.class);
-    private static final Pattern TOKEN_ERROR =
-            Pattern.compile("invalid auth token|user name is empty|revision of auth store is old");
 
     private EtcdApi() {}
 
@@ -81,25 +82,5 @@ final class EtcdApi implements ProbePlan.Login, ProbePlan.MemberList {
                         .filter(Peer::usesTls)
                         .map(peer -> URI.create(Objects.requireNonNull(peer.peerUrl())))
                         .toList();
-    }
-
-    @Override
-    public boolean isRequiredBy(Response response) {
-        return response.status() != 200 && TOKEN_ERROR.matcher(response.body()).find();
-    }
-
-    @Override
-    public Request request(String user, String password) {
-        String body = JsonNodeFactory.instance
-                .objectNode()
-                .put("name", user)
-                .put("password", password)
-                .toString();
-        return new Request("login", "v3/auth/authenticate", body);
-    }
-
-    @Override
-    public @Nullable String token(Response response) {
-        return parse(response).path("token").textValue();
     }
 }

@@ -12,15 +12,9 @@ import java.time.Duration;
  * What one run of a check may use.
  *
  * @param hasOwnCredentials whether the endpoint has the credentials of {@code write-check} instead of the member's
- * @param ended completes with the result, at the deadline, or when the agent stops
  */
 record CheckRun(
-        Checker.Shared shared,
-        Kind kind,
-        String member,
-        Endpoint endpoint,
-        boolean hasOwnCredentials,
-        Future<?> ended) {
+        Checker.Shared shared, Kind kind, String member, Endpoint endpoint, boolean hasOwnCredentials, Runner.Run run) {
 
     Vertx vertx() {
         return shared.vertx();
@@ -44,6 +38,6 @@ record CheckRun(
 
     /** Registers the closing of a connection. It runs at once if the run is over. */
     void onEnd(Runnable close) {
-        ended.onComplete(ignored -> close.run());
+        run.onEnd(close);
     }
 }

@@ -1,105 +1,77 @@
 package io.quorumwatch.source.check;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorumwatch.bus.ClientCheck.Fault;
+import io.quorumwatch.client.AccessUnreadable;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.ErrorBody;
+import io.quorumwatch.source.scrape.ProbeResult.Response;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.RequestOptions;
-import java.nio.ByteBuffer;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Sends one request. The profile's patterns classify the response, or else its status does. */
-record HttpCheck(CheckSpec spec) implements Check {
+final class HttpCheck implements Check {
 
-    private static final int MAX_BYTES = 64 * 1024;
     private static final int SERVER_ERROR = 500;
     private static final List<String> NO_SPACE = List.of("database space exceeded", "no space left on device");
 
-    record Response(int status, String body, @Nullable String explanation) {
-        boolean matches(List<String> patterns) {
-            return patterns.stream()
-                    .anyMatch(
-                            each -> each.matches("\\d{3}") ? each.equals(String.valueOf(status)) : body.contains(each));
-        }
+    private final CheckSpec.Http http;
+    private final HttpSession session;
 
-        String text() {
-            return "status " + status + (explanation == null ? "" : ": " + explanation);
-        }
+    HttpCheck(CheckSpec.Http http) {
+        this.http = http;
+        session = new HttpSession(http.login().isEmpty() ? null : new TokenLogin(http.login(), http.loginAfter()));
+    }
+
+    /** A pattern is a status or a part of the body. */
+    static boolean matches(Response response, List<String> patterns) {
+        return patterns.stream()
+                .anyMatch(each -> each.matches("\\d{3}")
+                        ? each.equals(String.valueOf(response.status()))
+                        : response.body().contains(each));
     }
 
     @Override
     public Future<CheckResult> run(CheckRun run) {
-        return send(run, null).map(this::result);
-    }
-
-    Future<Response> send(CheckRun run, @Nullable String token) {
-        String body = spec.http().body();
-        return send(
-                run,
-                spec.http().method(),
-                run.endpoint().path(),
-                body == null ? null : Checker.expand(body, run.member(), run.parameters()),
-                token);
-    }
-
-    /** Keeps only the start of the body. A token replaces the configured authorization, and an empty one removes it. */
-    static Future<Response> send(
-            CheckRun run, String method, String path, @Nullable String body, @Nullable String token) {
         Endpoint endpoint = run.endpoint();
-        RequestOptions options = new RequestOptions()
-                .setMethod(HttpMethod.valueOf(method))
-                .putHeader(HttpHeaders.USER_AGENT, run.shared().userAgent());
-        return run.shared().requests().open(endpoint, options).compose((HttpClientRequest request) -> {
-            run.onEnd(request.connection()::close);
-            run.shared().onConnect().accept(request.connection());
-            request.setURI(endpoint.requestTarget(path));
-            if ("".equals(token)) {
-                request.headers().remove(HttpHeaders.AUTHORIZATION);
-            } else if (token != null) {
-                request.putHeader(HttpHeaders.AUTHORIZATION, token);
-            }
-            return (body == null
-                            ? request.send()
-                            : request.putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
-                                    .send(body))
-                    .compose(response -> {
-                        Buffer start = Buffer.buffer();
-                        response.exceptionHandler(ignored -> {})
-                                .handler(chunk -> start.appendBuffer(
-                                        chunk, 0, Math.min(chunk.length(), MAX_BYTES - start.length())));
-                        return response.end()
-                                .recover(cut -> Future.failedFuture("the response is incomplete"))
-                                .map(ended -> new Response(
-                                        response.statusCode(),
-                                        start.toString(),
-                                        ErrorBody.explanation(
-                                                ByteBuffer.wrap(start.getBytes()),
-                                                text -> endpoint.scrub(text, request.headers()))));
-                    });
-        });
+        String path = Checker.expand(http.path(), run.member(), run.parameters());
+        String body = http.body() == null ? null : Checker.expand(http.body(), run.member(), run.parameters());
+        HttpSession.Exchange exchange = session
+        .new Exchange(
+                run.run(),
+                endpoint,
+                run.shared().files(),
+                () -> run.shared().connect().apply(endpoint),
+                other -> endpoint.requestTarget(endpoint.path().replace(path, other)));
+        return exchange.send(HttpMethod.valueOf(http.method()), path, body)
+                .map(response -> result(response, describe(response, exchange)))
+                .otherwise(thrown -> exchange.responded() && !(thrown instanceof AccessUnreadable)
+                        ? CheckResult.failed("the response is incomplete")
+                        : CheckResult.of(thrown));
     }
 
-    CheckResult result(Response response) {
-        CheckSpec.Http http = spec.http();
-        if (response.matches(http.skipped())) {
+    /** The body of a 401 may repeat a credential in a form that would not be recognized. */
+    private static String describe(Response response, HttpSession.Exchange exchange) {
+        String explanation =
+                response.status() == 401 ? null : ErrorBody.explanation(UTF_8.encode(response.body()), exchange::scrub);
+        return "status " + response.status() + (explanation == null ? "" : ": " + explanation);
+    }
+
+    private CheckResult result(Response response, String text) {
+        if (matches(response, http.skipped())) {
             return CheckResult.SKIPPED;
         }
-        boolean accepted = response.matches(http.statuses());
-        boolean failed = response.matches(http.failed());
-        // The body of a 401 may repeat a credential in a form that would not be recognized.
-        String text = response.status() == 401 ? "status 401" : response.text();
-        if (response.matches(http.denied())) {
+        boolean accepted = matches(response, http.statuses());
+        boolean failed = matches(response, http.failed());
+        if (matches(response, http.denied())) {
             return CheckResult.of(Fault.ACCESS, text);
         }
         if (accepted && !failed) {
             return response.body().contains(http.expect()) ? CheckResult.PASSED : CheckResult.failed(text);
         }
-        if (response.matches(NO_SPACE)) {
+        if (matches(response, NO_SPACE)) {
             return CheckResult.of(Fault.NO_SPACE, text);
         }
         if (failed) {

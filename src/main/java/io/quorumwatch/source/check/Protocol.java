@@ -6,7 +6,7 @@ import java.util.function.Function;
 /** The values of a check's {@code protocol}. */
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Protocol implements Word {
-    HTTP(spec -> spec.http().login().isEmpty() ? new HttpCheck(spec) : new LoginCheck(spec)),
+    HTTP(spec -> new HttpCheck(spec.http())),
     ZOOKEEPER(spec -> new ZooKeeperCheck()),
     POSTGRES(spec -> new PostgresCheck());
 

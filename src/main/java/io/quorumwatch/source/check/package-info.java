@@ -1,4 +1,4 @@
-/** Checks that do what a client of a member would do, each on a new connection. There is one class per protocol. */
+/** The runner of probes and client checks, and the checks, which do what a client would do on a new connection. There is one class per protocol. */
 @NullMarked
 package io.quorumwatch.source.check;
 

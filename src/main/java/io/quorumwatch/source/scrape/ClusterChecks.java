@@ -2,25 +2,35 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.source.check.CheckSpec;
 import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the client checks that a cluster's profile declares and its configuration allows. They have their own HTTP client and timeout. */
+/** Creates the probes and client checks of one cluster. Probes use the HTTP client of the scrapes. Checks have their own, with a longer timeout. */
 public final class ClusterChecks {
 
+    /** For each response of {@link #listMembers}. The first TLS handshake of a command is slow. */
+    public static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
+
+    /** A connection test needs no consensus round, and must end before restart advice stops waiting for it. */
+    private static final Duration CONNECTION_TEST_TIMEOUT = Duration.ofSeconds(3);
+
+    private final Vertx vertx;
+    private final ClusterConfig cluster;
     private final LookReader reader;
-    private final List<CheckSpec> specs;
-    private final @Nullable Connector connector;
-    private final Checker.@Nullable Shared shared;
+    private final ScrapeSettings settings;
+    private final Runner.Settings runs;
+    private @Nullable Connector connector;
 
     public ClusterChecks(
             Vertx vertx,
@@ -29,37 +39,45 @@ public final class ClusterChecks {
             ScrapeSettings settings,
             AgentClock clock,
             BooleanSupplier overloaded) {
+        this.cluster = cluster;
         this.reader = reader;
-        specs = reader.requests().checks().stream()
-                .filter(spec -> Checker.interval(spec, cluster) != null)
-                .toList();
-        // Connecting must not time out before an extended deadline of the check.
-        connector = specs.isEmpty() ? null : new Connector(vertx, Checker.TIMEOUT.multipliedBy(2), settings);
-        shared = connector == null
-                ? null
-                : new Checker.Shared(
-                        vertx,
-                        Timers.of(vertx),
-                        clock,
-                        cluster,
-                        connector.requests,
-                        connector.access,
-                        settings.userAgent(),
-                        TlsSessions::manage,
-                        overloaded);
+        this.vertx = vertx;
+        this.settings = settings;
+        runs = new Runner.Settings(Timers.of(vertx), clock, Checker.TIMEOUT, overloaded);
     }
 
-    /** Each starts with its first reading. */
+    /** Without {@code probe-every} or requests of the profile, the probe only tests a new connection. */
+    MemberProber prober(Connector scrapes, Target target, PeerCertificates peers, Runnable onChange) {
+        Duration every =
+                reader.probes().requests().isEmpty() ? null : cluster.options().probeEvery();
+        // A JSON API may log HEAD as an error. Its response is small, unlike that of a metrics endpoint.
+        HttpMethod test = reader.format() == PageFormat.NONE ? HttpMethod.GET : HttpMethod.HEAD;
+        return new MemberProber(
+                new Probe(scrapes, target, every == null ? ProbePlan.CONNECTION_ONLY : reader.probes(), test),
+                every == null ? cluster.options().reconnectEvery() : every,
+                runs.withTimeout(atLeast(every == null ? CONNECTION_TEST_TIMEOUT : Checker.TIMEOUT)),
+                peers,
+                onChange);
+    }
+
+    /** Requests only the member list, once: other probe requests can block without a quorum. */
+    public Future<ProbeResult> listMembers(MemberConfig member, ProbePlan.MemberList list) {
+        ProbePlan plan = new ProbePlan(List.of(list.request()), reader.probes().login());
+        Probe probe = new Probe(connector(), Target.of(member), plan, HttpMethod.HEAD);
+        return Runner.once(vertx, runs.withTimeout(LIST_TIMEOUT), probe::run);
+    }
+
+    /** The checks that the profile declares and the configuration allows. Each starts with its first reading. */
     public List<Checker> of(MemberConfig member, Consumer<Boolean> onResult) {
         Target target = Target.of(member);
-        return specs.stream()
-                .filter(spec -> !target.host().isEmpty())
+        return reader.requests().checks().stream()
+                .filter(spec -> Checker.interval(spec, cluster) != null
+                        && !target.host().isEmpty())
                 .map(spec -> {
-                    String path = Checker.expand(
-                            spec.http().path(),
-                            member.name(),
-                            Objects.requireNonNull(shared).cluster().parameters());
+                    String path = Checker.expand(spec.http().path(), member.name(), cluster.parameters());
                     Target to = reader.requests().target(target, path, 0, reader.format() != PageFormat.NONE);
+                    Checker.Shared shared =
+                            new Checker.Shared(vertx, runs, cluster, connector().access, connector()::openForSession);
                     return new Checker(shared, spec, member.name(), to.endpoint(), onResult);
                 })
                 .toList();
@@ -67,5 +85,17 @@ public final class ClusterChecks {
 
     Future<Void> close() {
         return connector == null ? Future.succeededFuture() : connector.close();
+    }
+
+    private Connector connector() {
+        if (connector == null) {
+            // Connecting must not time out before a postponed deadline.
+            connector = new Connector(vertx, Checker.TIMEOUT.plusSeconds(Runner.MAX_POSTPONEMENTS), settings);
+        }
+        return connector;
+    }
+
+    private Duration atLeast(Duration timeout) {
+        return Collections.max(List.of(timeout, cluster.scrapeTimeout()));
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
@@ -81,17 +82,19 @@ final class ClusterScraper extends VerticleBase {
         ScrapeClient.Factory clients = new ScrapeClient.Factory(
                 cluster.name(), outlet.reader(), connector, pools.join(pages), settings, clock);
         Timers timers = Timers.of(vertx);
-        MemberProber.Settings probes =
-                MemberProber.Settings.of(cluster, outlet.reader(), connector, vertx, () -> cluster.members());
+        PeerCertificates peers = new PeerCertificates(
+                url -> PeerHandshake.run(vertx, url, PeerCertificates.TIMEOUT),
+                () -> cluster.members(),
+                Objects.requireNonNullElse(cluster.options().probeEvery(), PeerCertificates.QUIET_INTERVAL));
         ClusterChecks checks = new ClusterChecks(
                 vertx,
                 cluster,
                 outlet.reader(),
                 settings,
                 clock,
-                () -> outlet.observer().backlog().toMillis() > MIN_BACKLOG_MILLIS);
+                () -> outlet.observer().backlog().compareTo(Runner.MAX_LAG) > 0);
         WatchedMember.Shared shared = new WatchedMember.Shared(
-                clients, probes, checks, cluster.pollEvery(), this::lookAgain, this::watchDeadlines);
+                clients, connector, checks, peers, timers, cluster.pollEvery(), this::lookAgain, this::watchDeadlines);
         addMembers(shared);
         PollLoop loop = new PollLoop(timers, clock, cluster.pollEvery(), this::tick);
         running = new Running(connector, pages, shared, loop, new Alarm(timers, clock, this::endOverdueLooks));

@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Requests;
+import io.quorumwatch.source.check.HttpSession;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -106,15 +107,24 @@ final class Connector {
 
     /** Connects; fails with what {@link LookError#whileConnecting} knows. */
     Future<Opened> open(Target target) {
-        if (target.host().isEmpty()) {
+        return open(target.endpoint(), defaults());
+    }
+
+    /** Connects for a probe or a check, which is a client and not a scraper. */
+    Future<HttpSession.Connection> openForSession(Endpoint endpoint) {
+        return open(endpoint, new RequestOptions().putHeader(HttpHeaders.USER_AGENT, settings.userAgent()))
+                .map(opened -> new HttpSession.Connection(opened.connection(), opened.request()));
+    }
+
+    private Future<Opened> open(Endpoint endpoint, RequestOptions defaults) {
+        if (endpoint.host().isEmpty()) {
             // That proves as much as a refusal does.
             return Future.failedFuture(new ConnectException("the pod has no address"));
         }
-        Endpoint endpoint = target.endpoint();
-        return requests.prepare(endpoint, defaults()).compose(request -> {
+        return requests.prepare(endpoint, defaults).compose(request -> {
             // A proxy resolves the member's name itself.
-            Future<HttpClientConnection> connected = target.access().client().proxy() == null
-                    ? addresses.connect(request, target.host(), target.port())
+            Future<HttpClientConnection> connected = endpoint.access().client().proxy() == null
+                    ? addresses.connect(request, endpoint.host(), endpoint.port())
                     : requests.connect(endpoint, request);
             return connected.map(connection -> opened(connection, request));
         });
@@ -128,11 +138,6 @@ final class Connector {
         TlsSessions.manage(itself);
         RequestOptions scrape = new RequestOptions().setURI(request.getURI()).setHeaders(request.getHeaders());
         return new Opened(connection, scrape, BodyTap.of(itself));
-    }
-
-    /** Reads the member's basic authentication password. */
-    Future<String> password(Target target) {
-        return access.password(target.access());
     }
 
     /** Closes every connection. */

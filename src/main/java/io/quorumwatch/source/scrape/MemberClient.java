@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import io.netty.buffer.Unpooled;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.ErrorBody;
+import io.quorumwatch.source.check.HttpSession;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.time.AgentClock;
@@ -221,7 +222,7 @@ final class MemberClient {
             return;
         }
         everAnswered = true;
-        asking.answered(response.statusCode(), Answer.announcesClose(response));
+        asking.answered(response.statusCode(), HttpSession.announcesClose(response));
         PageIntake intake = asking.borrow(intakes);
         ScrapeFailure unreadable = intake.begin(response.getHeader(HttpHeaders.CONTENT_ENCODING));
         if (unreadable != null) {

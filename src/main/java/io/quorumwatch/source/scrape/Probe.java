@@ -2,212 +2,125 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.source.check.HttpSession;
+import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.source.scrape.ProbePlan.Request;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
 import io.vertx.core.Future;
-import io.vertx.core.MultiMap;
-import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.RequestOptions;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One probe: opens a new connection, sends the plan's requests in order and closes it. Redirects are not followed. */
+/** Sends the requests of a plan to one member, in order, on a new connection. */
 final class Probe {
-
-    private static final int MAX_BODY_BYTES = 64 * 1024;
-
-    /** What one probe of a member passes on to the next. */
-    static final class Session {
-        private @Nullable String token;
-        private @Nullable Instant certificateExpiry;
-        private @Nullable Instant clientCertificateExpiry;
-    }
 
     private final Connector connector;
     private final Target target;
     private final ProbePlan plan;
-    private final Session session;
-    private final Instant startedAt;
-    private final Promise<ProbeResult> result = Promise.promise();
-    private final Map<String, Response> responses = new HashMap<>();
-    private Connector.@Nullable Opened open;
-    private MultiMap sentHeaders = HttpHeaders.headers();
-    private Runnable onResponse = () -> {};
-    private boolean responded;
-    private boolean loginTried;
+    private final List<Request> requests;
+    private final HttpMethod connectionTest;
+    private final HttpSession session;
+    private @Nullable Instant certificateExpiry;
+    private @Nullable Instant clientCertificateExpiry;
 
-    Probe(Connector connector, Target target, ProbePlan plan, Session session, Instant startedAt) {
+    /** If the plan lists no request, {@code connectionTest} is sent to the member's URL. */
+    Probe(Connector connector, Target target, ProbePlan plan, HttpMethod connectionTest) {
         this.connector = connector;
         this.target = target;
         this.plan = plan;
-        this.session = session;
-        this.startedAt = startedAt;
+        this.requests = plan.requests();
+        this.connectionTest = connectionTest;
+        session = new HttpSession(plan.login());
     }
 
-    /** The future never fails. The caller enforces the deadline with {@link #abort}. */
-    Future<ProbeResult> run() {
-        return run(HttpMethod.HEAD);
+    ProbePlan plan() {
+        return plan;
     }
 
-    /** Like {@link #run()}, with this method for the one request of a plan that lists none. */
-    Future<ProbeResult> run(HttpMethod connectionTest) {
-        Future<?> exchange =
-                plan.requests().isEmpty() ? connect().compose(opened -> test(opened, connectionTest)) : sendRemaining();
-        exchange.onComplete(done -> finish(done.succeeded() ? null : LookError.whileReading(done.cause())));
-        return result.future();
+    /** Whether a probe shows more than the first scrape on a new connection does. */
+    boolean addsInformation() {
+        return target.tls() || !requests.isEmpty();
     }
 
-    /** Runs the action after each response, while the probe goes on. */
-    void onResponse(Runnable action) {
-        onResponse = action;
+    /** The future never fails. After an error, the result has the responses received so far. */
+    Future<ProbeResult> run(Runner.Run run) {
+        HttpSession.Exchange exchange = session
+        .new Exchange(
+                run,
+                target.endpoint(),
+                connector.access,
+                () -> connect(run.startedAt()),
+                path -> requests.isEmpty() ? target.endpoint().requestTarget(path) : target.sibling(path));
+        Map<String, Response> responses = new HashMap<>();
+        return run.limit(() -> requests.isEmpty()
+                        ? exchange.send(connectionTest, target.path(), null).<Void>mapEmpty()
+                        : sendRemaining(exchange, responses))
+                .transform(done -> {
+                    LookError error = done.succeeded() ? null : classify(done.cause());
+                    if (error != null && responses.size() < requests.size()) {
+                        responses.put(requests.get(responses.size()).name(), new Response(0, "", error.reason()));
+                    }
+                    return Future.succeededFuture(new ProbeResult(
+                            connection(run.startedAt(), exchange.responded() ? null : error), responses));
+                });
     }
 
-    /** Ends the probe with the responses received so far. */
-    void abort() {
-        finish(LookError.of(ScrapeFailure.TIMEOUT));
+    private Future<HttpSession.Connection> connect(Instant now) {
+        return connector
+                .openForSession(target.endpoint())
+                .recover(thrown -> Future.failedFuture(new NotConnected(thrown)))
+                .onSuccess(open -> {
+                    certificateExpiry = TlsSessions.certificateExpiry(open.http(), now);
+                    clientCertificateExpiry = TlsSessions.clientCertificateExpiry(open.http(), now);
+                });
     }
 
-    /** The body is discarded, but awaited, so that the member does not log a broken connection. */
-    private Future<?> test(Connector.Opened opened, HttpMethod method) {
-        return opened.connection()
-                .request(new RequestOptions(opened.request()).setMethod(method))
-                .compose(request -> MemberClient.send(request, null).compose(response -> {
-                    responded = true;
-                    return response.exceptionHandler(ignored -> {}).end();
-                }));
-    }
-
-    private Future<Void> sendRemaining() {
-        if (responses.size() >= plan.requests().size()) {
+    private Future<Void> sendRemaining(HttpSession.Exchange exchange, Map<String, Response> responses) {
+        if (responses.size() >= requests.size()) {
             return Future.succeededFuture();
         }
-        Request request = plan.requests().get(responses.size());
-        return send(request)
-                .compose(response -> retryAfterLogin(request, response))
+        Request request = requests.get(responses.size());
+        return exchange.send(request.json() == null ? HttpMethod.GET : HttpMethod.POST, request.path(), request.json())
                 .compose(response -> {
-                    responses.put(request.name(), new Response(response.status(), scrub(response), null));
-                    if (!result.future().isComplete()) {
-                        onResponse.run();
-                    }
-                    return sendRemaining();
+                    responses.put(request.name(), recordable(exchange, response));
+                    return response.failure() == null ? sendRemaining(exchange, responses) : Future.succeededFuture();
                 });
     }
 
-    private Future<Response> retryAfterLogin(Request request, Response response) {
-        ProbePlan.Login login = plan.login();
-        String user = target.access().basicUser();
-        if (login == null || user == null || loginTried || !login.isRequiredBy(response)) {
-            return Future.succeededFuture(response);
+    /** Error pages of proxies may repeat the request with its credentials, so only JSON is kept. */
+    private static Response recordable(HttpSession.Exchange exchange, Response response) {
+        if (response.failure() != null) {
+            return new Response(0, "", response.failure());
         }
-        loginTried = true;
-        session.token = null;
-        return connector
-                .password(target)
-                .compose(password -> {
-                    // Some servers reject a login that carries an Authorization header.
-                    session.token = "";
-                    return send(login.request(user, password)).andThen(ended -> session.token = null);
-                })
-                .compose(granted -> {
-                    session.token = login.token(granted);
-                    return session.token == null ? Future.succeededFuture(response) : send(request);
-                });
+        String json = response.body().stripLeading().startsWith("{") ? response.body() : "";
+        return new Response(response.status(), response.status() == 200 ? json : exchange.scrub(json), null);
     }
 
-    private Future<Response> send(Request request) {
-        return connect()
-                .compose(opened -> opened.connection().request(options(opened, request)))
-                .compose(created -> MemberClient.send(created, request.json()).compose(this::read));
+    private LookError classify(Throwable thrown) {
+        if (thrown instanceof TimeoutException) {
+            return LookError.of(ScrapeFailure.TIMEOUT);
+        }
+        return thrown instanceof NotConnected
+                ? LookError.whileConnecting(thrown, target.tls())
+                : LookError.whileReading(thrown);
     }
 
-    private RequestOptions options(Connector.Opened opened, Request request) {
-        RequestOptions options = new RequestOptions(opened.request(request.json()))
-                .setURI(target.sibling(request.path()))
-                .putHeader(HttpHeaders.ACCEPT_ENCODING, "identity");
-        sentHeaders = options.getHeaders();
-        if ("".equals(session.token)) {
-            return options.removeHeader(HttpHeaders.AUTHORIZATION);
-        }
-        return session.token == null ? options : options.putHeader(HttpHeaders.AUTHORIZATION, session.token);
+    private Connection connection(Instant at, @Nullable LookError error) {
+        return error == null
+                ? new Connection(at, null, null, certificateExpiry, clientCertificateExpiry)
+                : new Connection(at, error.reason(), error.text(), certificateExpiry, clientCertificateExpiry);
     }
 
-    private Future<Response> read(HttpClientResponse response) {
-        responded = true;
-        Buffer body = Buffer.buffer();
-        response.exceptionHandler(ignored -> {}).handler(chunk -> {
-            if (body.length() + chunk.length() > MAX_BODY_BYTES) {
-                finish(LookError.of(ScrapeFailure.TOO_LARGE));
-            } else {
-                body.appendBuffer(chunk);
-            }
-        });
-        return response.end().map(ended -> {
-            if (Answer.announcesClose(response)) {
-                disconnect();
-            }
-            return new Response(response.statusCode(), body.toString(), null);
-        });
-    }
+    /** The same exception means something else once there is a connection. */
+    private static final class NotConnected extends Exception {
+        private static final long serialVersionUID = 1;
 
-    /** Responses are recorded. Error pages of proxies may repeat the request with its credentials, so only JSON is kept. */
-    private String scrub(Response response) {
-        if (!response.body().stripLeading().startsWith("{")) {
-            return "";
-        }
-        return response.status() == 200 ? response.body() : target.endpoint().scrub(response.body(), sentHeaders);
-    }
-
-    private Future<Connector.Opened> connect() {
-        if (result.future().isComplete()) {
-            return Future.failedFuture("the probe has ended");
-        }
-        if (open != null) {
-            return Future.succeededFuture(open);
-        }
-        return connector.open(target).andThen(connected -> {
-            if (connected.failed()) {
-                finish(LookError.whileConnecting(connected.cause(), target.tls()));
-                return;
-            }
-            open = connected.result();
-            session.certificateExpiry = TlsSessions.certificateExpiry(open.connection(), startedAt);
-            session.clientCertificateExpiry = TlsSessions.clientCertificateExpiry(open.connection(), startedAt);
-            if (result.future().isComplete()) {
-                disconnect();
-            }
-        });
-    }
-
-    private void finish(@Nullable LookError error) {
-        if (result.future().isComplete()) {
-            return;
-        }
-        if (error != null && responses.size() < plan.requests().size()) {
-            responses.put(plan.requests().get(responses.size()).name(), new Response(0, "", error.reason()));
-        }
-        Connection connection = error == null || responded
-                ? new Connection(startedAt, null, null, session.certificateExpiry, session.clientCertificateExpiry)
-                : new Connection(
-                        startedAt,
-                        error.reason(),
-                        error.text(),
-                        session.certificateExpiry,
-                        session.clientCertificateExpiry);
-        result.complete(new ProbeResult(connection, responses));
-        disconnect();
-    }
-
-    private void disconnect() {
-        Connector.Opened closing = open;
-        open = null;
-        if (closing != null) {
-            var unused = closing.connection().close();
+        NotConnected(Throwable cause) {
+            super(cause.getMessage(), cause, false, false);
         }
     }
 }

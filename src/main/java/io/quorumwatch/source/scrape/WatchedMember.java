@@ -6,6 +6,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -58,8 +59,10 @@ final class WatchedMember implements ScrapeClient.Listener {
      */
     record Shared(
             ScrapeClient.Factory clients,
-            MemberProber.Settings probes,
+            Connector connector,
             ClusterChecks checks,
+            PeerCertificates peers,
+            Timers timers,
             Duration pollEvery,
             Consumer<WatchedMember> onClose,
             Runnable onScrape) {}
@@ -78,14 +81,13 @@ final class WatchedMember implements ScrapeClient.Listener {
         this.outlet = outlet;
         this.shared = shared;
         this.client = shared.clients().client(member, target, inquiry, this);
-        this.prober =
-                new MemberProber(shared.probes(), target, clock, this::onProbeChanged, outlet.observer()::backlog);
+        this.prober = shared.checks().prober(shared.connector(), target, shared.peers(), this::onProbeChanged);
         this.checkers = shared.checks().of(member, news -> {
             if (news) {
                 onProbeChanged();
             }
         });
-        this.retry = new Alarm(shared.probes().timers(), clock, this::startRequested);
+        this.retry = new Alarm(shared.timers(), clock, this::startRequested);
     }
 
     /** A pod's state may differ, so that an outage of the API server disturbs no connection or check. */

@@ -2,26 +2,29 @@ package io.quorumwatch.source.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.MockApi;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.time.Timers;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -32,12 +35,6 @@ class MemberProberVertxTest {
     void eachRequestOfAProbeGetsItsOwnDeadline(Vertx vertx) throws Exception {
         MockApi member = new MockApi(vertx);
         ClusterConfig cluster = TestClusters.of("kv", "etcd", Map.of(), "a");
-        MemberProber.Settings usual = MemberProber.Settings.of(
-                cluster,
-                Profiles.load().readerFor(cluster),
-                new Connector(vertx, Waiting.LIMIT, ScrapeFixture.SETTINGS),
-                vertx,
-                List::of);
         Duration timeout = Duration.ofMinutes(30);
         List<Integer> requestsAtEachDeadline = new CopyOnWriteArrayList<>();
         Timers timers = (millis, task) -> {
@@ -46,56 +43,39 @@ class MemberProberVertxTest {
             }
             return Timers.of(vertx).after(millis, task);
         };
-        MemberProber.Settings settings = new MemberProber.Settings(
-                usual.connector(),
-                usual.plan(),
-                usual.connectionTest(),
-                usual.interval(),
-                timeout,
-                timers,
-                usual.peers());
-        Target target = Target.of(URI.create(member.url() + "/metrics"), MemberConfig.Access.PLAIN);
+        Probe probe = new Probe(
+                new Connector(vertx, Waiting.LIMIT, ScrapeFixture.SETTINGS),
+                Target.of(URI.create(member.url() + "/metrics"), MemberConfig.Access.PLAIN),
+                Profiles.load().readerFor(cluster).probes(),
+                HttpMethod.HEAD);
 
-        Future.<Void>future(done -> vertx.runOnContext(
-                        ignored -> new MemberProber(settings, target, new SystemClock(), () -> {}, () -> Duration.ZERO)
-                                .probeSoon()
-                                .onComplete(done)))
-                .await(Waiting.SECONDS, TimeUnit.SECONDS);
+        var unused = Waiting.await(
+                Runner.once(vertx, new Runner.Settings(timers, new SystemClock(), timeout, () -> false), probe::run));
 
-        assertThat(usual.timeout()).isEqualTo(Duration.ofSeconds(5));
         assertThat(requestsAtEachDeadline).startsWith(0, 1, 2, 3, 4);
     }
 
     @Test
-    void anOverloadedAgentLetsAnOldSuccessExpire(Vertx vertx) throws Exception {
+    void anOverloadedAgentReplacesAnOldSuccessWithTheTimeout(Vertx vertx) throws Exception {
         FakeMember member = FakeMember.start(vertx, FakeAnswer.page(""));
-        ClusterConfig cluster = TestClusters.of("kv", "etcd", Map.of(), "a");
-        MemberProber.Settings usual = MemberProber.Settings.of(
-                cluster,
-                Profiles.load().readerFor(cluster),
+        Probe probe = new Probe(
                 new Connector(vertx, Waiting.LIMIT, ScrapeFixture.SETTINGS),
-                vertx,
-                List::of);
-        MemberProber.Settings settings = new MemberProber.Settings(
-                usual.connector(),
-                usual.plan(),
-                usual.connectionTest(),
-                Duration.ofMillis(100),
-                Duration.ofSeconds(1),
-                usual.timers(),
-                usual.peers());
-        Target target = Target.of(member.metrics(), MemberConfig.Access.PLAIN);
-        MemberProber prober = Future.<MemberProber>future(done -> vertx.runOnContext(ignored -> done.complete(
-                        new MemberProber(settings, target, new SystemClock(), () -> {}, () -> Duration.ofSeconds(1)))))
-                .await(Waiting.SECONDS, TimeUnit.SECONDS);
-        Eventually.passes(
-                "a probe passes",
-                Waiting.LIMIT,
-                () -> assertThat(prober.latest()).isNotNull());
+                Target.of(member.metrics(), MemberConfig.Access.PLAIN),
+                ProbePlan.CONNECTION_ONLY,
+                HttpMethod.GET);
+        MemberProber prober = new MemberProber(
+                probe,
+                Duration.ofHours(1),
+                new Runner.Settings(Timers.of(vertx), new SystemClock(), Duration.ofSeconds(1), () -> true),
+                new PeerCertificates(url -> Future.failedFuture("no peers"), List::of, Duration.ofHours(1)),
+                () -> {});
+        Context context = vertx.getOrCreateContext();
+
+        Waiting.await(OnContext.run(context, prober::probeSoon));
+        assertThat(prober.latest().connection().failure()).isNull();
 
         member.answers(FakeAnswer.silence());
-
-        Eventually.passes(
-                "it expires", Waiting.LIMIT, () -> assertThat(prober.latest()).isNull());
+        Waiting.await(OnContext.run(context, prober::probeSoon));
+        assertThat(prober.latest().connection().failure()).isEqualTo(ScrapeFailure.TIMEOUT);
     }
 }

@@ -53,16 +53,10 @@ class ProbeVertxTest implements ScrapeObserver {
     private Access access = Access.PLAIN;
     private HttpServerOptions server = new HttpServerOptions();
     private Duration timeout = Waiting.LIMIT;
-    private volatile Duration backlog = Duration.ZERO;
 
     @Override
     public void looked(Look look, long bytes, Duration took) {
         scrapes.add(look);
-    }
-
-    @Override
-    public Duration backlog() {
-        return backlog;
     }
 
     @Test
@@ -149,6 +143,22 @@ class ProbeVertxTest implements ScrapeObserver {
     }
 
     @Test
+    void aPasswordThatAFailedLoginEchoesIsNotRecorded(Vertx vertx, @TempDir Path files) throws Exception {
+        access = new Access(null, "root", Files.writeString(files.resolve("password"), "secret"), null, null, false);
+        watch(
+                vertx,
+                "etcd",
+                request -> request.body()
+                        .compose(body -> request.response()
+                                .setStatusCode(400)
+                                .end("{\"message\": \"user name is empty\"} " + body)));
+        assertThat(requests).containsOnlyOnce("POST /a/v3/auth/authenticate");
+        assertThat(String.valueOf(scrapes.get(0).probe()))
+                .contains("user name is empty")
+                .doesNotContain("secret");
+    }
+
+    @Test
     void aTokenThatAnErrorEchoesIsNotRecorded(Vertx vertx, @TempDir Path files) throws Exception {
         access = new Access(Files.writeString(files.resolve("token"), "secret-token"), null, null, null, null, false);
         watch(
@@ -215,21 +225,6 @@ class ProbeVertxTest implements ScrapeObserver {
                 () -> assertThat(readings)
                         .anyMatch(reading -> reading.status().connection() != null
                                 && reading.status().connection().failure() == ScrapeFailure.TIMEOUT));
-    }
-
-    @Test
-    void anOverloadedAgentReportsAProbeTimeoutOnlyForARefresh(Vertx vertx) throws Exception {
-        options = options.withReconnectEvery(Duration.ofMillis(50));
-        timeout = Duration.ofSeconds(3);
-        backlog = Duration.ofMillis(300);
-        watch(vertx, "zipnet", request -> Future.succeededFuture());
-
-        Eventually.passes(
-                "a second probe", Waiting.LIMIT, () -> assertThat(requests).hasSizeGreaterThan(1));
-        assertThat(readings).noneMatch(reading -> reading.status().connectionFailed());
-
-        await(vertx.eventBus().request(Addresses.refresh("kv"), null));
-        assertThat(readings).anyMatch(reading -> reading.status().connectionFailed());
     }
 
     /** Returns after the first reading; the next tick is an hour away. */

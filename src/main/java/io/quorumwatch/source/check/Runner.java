@@ -1,0 +1,202 @@
+package io.quorumwatch.source.check;
+
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats one probe or client check of one member, and enforces its deadline. Runs never overlap. A paused or overloaded agent postpones
+ * deadlines and periodic runs, but only for a while: to ignore a timeout would hide a hung server. Used from one event loop only.
+ */
+public final class Runner {
+
+    /** A failure is checked again this soon, so that a single one does not outlast a condition's pending period. */
+    public static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
+    /** With this much delay in the agent's own event loops, round trips may time out through no fault of the member. */
+    public static final Duration MAX_LAG = Duration.ofMillis(250);
+
+    /** Each is a second long. */
+    public static final int MAX_POSTPONEMENTS = 5;
+
+    private static final Duration MIN_SPACING = Duration.ofSeconds(1);
+
+    /** The {@code timeout} applies to each response of a run. */
+    public record Settings(Timers timers, AgentClock clock, Duration timeout, BooleanSupplier overloaded) {
+
+        public Settings withTimeout(Duration other) {
+            return new Settings(timers, clock, other, overloaded);
+        }
+    }
+
+    private final Settings settings;
+    private final Function<Run, Future<Duration>> task;
+
+    /** The deadline of the current run, or else the start of the next. */
+    private final Alarm timer;
+
+    private @Nullable Run running;
+    private @Nullable Promise<Void> requested;
+    private long startedNanos;
+    private long dueNanos;
+    private int postponements;
+    private boolean stopped;
+
+    /** The task does its work in {@link Run#limit}, and returns the delay until the next run. */
+    public Runner(Settings settings, Function<Run, Future<Duration>> task) {
+        this.settings = settings;
+        this.task = task;
+        timer = new Alarm(settings.timers(), settings.clock(), this::onTimer);
+        startedNanos = settings.clock().nanos() - MIN_SPACING.toNanos();
+    }
+
+    /** Does the work once, with a deadline. May be called from any thread. */
+    public static <T extends @Nullable Object> Future<T> once(
+            Vertx vertx, Settings settings, Function<Run, Future<T>> work) {
+        Promise<T> result = Promise.promise();
+        vertx.runOnContext(ignored -> {
+            Runner runner =
+                    new Runner(settings, run -> work.apply(run).andThen(result).map(RETRY_DELAY));
+            runner.runSoon().onComplete(ended -> runner.stop());
+        });
+        return result.future();
+    }
+
+    /** Schedules the first run, unless one is requested before. */
+    public void startIn(Duration delay) {
+        scheduleNext(delay);
+    }
+
+    /** Completes when a run that starts after this call has ended. Concurrent callers share it. */
+    public Future<Void> runSoon() {
+        Promise<Void> promise = requested == null ? Promise.promise() : requested;
+        requested = promise;
+        scheduleNext(Duration.ZERO);
+        return promise.future();
+    }
+
+    /** Closes the connections of the current run, whose task gets no result. */
+    public void stop() {
+        stopped = true;
+        timer.cancel();
+        if (running != null) {
+            running.end();
+        }
+        if (requested != null) {
+            requested.tryComplete();
+        }
+    }
+
+    private void scheduleNext(Duration delay) {
+        if (running == null) {
+            setTimer(
+                    requested == null
+                            ? delay
+                            : MIN_SPACING.minusNanos(settings.clock().nanos() - startedNanos),
+                    0);
+        }
+    }
+
+    private void setTimer(Duration delay, int postponed) {
+        postponements = postponed;
+        dueNanos = settings.clock().nanos() + delay.toNanos();
+        if (!stopped) {
+            timer.setIn(delay);
+        }
+    }
+
+    private void onTimer() {
+        // After a garbage collection pause, timers fire before any backlog has been measured.
+        boolean stalled =
+                settings.overloaded().getAsBoolean() || settings.clock().nanos() - dueNanos > MAX_LAG.toNanos();
+        if (stalled && postponements < MAX_POSTPONEMENTS && (running != null || requested == null)) {
+            setTimer(Duration.ofSeconds(1), postponements + 1);
+        } else if (running != null) {
+            running.deadline.tryFail(new TimeoutException());
+        } else {
+            start();
+        }
+    }
+
+    private void start() {
+        Run run = new Run(requested);
+        running = run;
+        requested = null;
+        startedNanos = settings.clock().nanos();
+        run.onResponse();
+        var unused = task.apply(run).onComplete(delay -> {
+            running = null;
+            scheduleNext(delay.succeeded() ? delay.result() : RETRY_DELAY);
+            run.end();
+        });
+    }
+
+    /** One run of the task. */
+    public final class Run {
+
+        private final Instant startedAt = settings.clock().wall();
+        private final Promise<Void> deadline = Promise.promise();
+        private final boolean requested;
+        private final Promise<Void> ended;
+
+        private Run(@Nullable Promise<Void> request) {
+            requested = request != null;
+            ended = request == null ? Promise.promise() : request;
+        }
+
+        public Instant startedAt() {
+            return startedAt;
+        }
+
+        /** Whether a caller of {@link #runSoon} waits for it. */
+        public boolean isRequested() {
+            return requested;
+        }
+
+        /** The result of the work, or a {@link TimeoutException} at the deadline. */
+        public <T> Future<T> limit(Supplier<Future<T>> work) {
+            Promise<T> result = Promise.promise();
+            deadline.future().onFailure(result::tryFail);
+            var unused = Future.succeededFuture().compose(started -> work.get()).onComplete(done -> {
+                if (!isOver()) {
+                    result.handle(done);
+                }
+            });
+            return result.future();
+        }
+
+        double seconds() {
+            return (settings.clock().nanos() - startedNanos) / 1e9;
+        }
+
+        /** Starts the deadline of the next response. */
+        void onResponse() {
+            if (!isOver()) {
+                setTimer(settings.timeout(), 0);
+            }
+        }
+
+        /** Registers the closing of a connection. It runs at once if the run has ended. */
+        void onEnd(Runnable close) {
+            ended.future().onComplete(ignored -> close.run());
+        }
+
+        boolean isOver() {
+            return ended.future().isComplete() || deadline.future().isComplete();
+        }
+
+        private void end() {
+            ended.tryComplete();
+        }
+    }
+}
