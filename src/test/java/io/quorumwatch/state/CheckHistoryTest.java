@@ -124,7 +124,7 @@ class CheckHistoryTest {
         Random random = new Random(seed);
         List<String> counters = List.of(IDLE, "write-activity", "client-writes");
         for (int phase = 0; phase < 40; phase++) {
-            Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
+            Fault fault = List.of(Fault.values()).get(random.nextInt(Fault.values().length));
             String result = List.of(PASSES, TIMES_OUT, UNRECOGNIZED, fault.name(), fault.name())
                     .get(random.nextInt(5));
             String counter = counters.get(random.nextInt(counters.size()));
