@@ -2,6 +2,7 @@ package io.quorumwatch.client;
 
 import io.quorumwatch.config.ClientOptions.Authorization;
 import io.quorumwatch.config.ClientOptions.Header;
+import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.Secret;
 import io.quorumwatch.config.SecretText;
@@ -13,12 +14,15 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.ProxyOptions;
+import io.vertx.core.net.ProxyType;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Reads secret and certificate files off the event loop. Nothing is cached, so a rotated file applies to the next connection. */
 public record AccessFiles(FileSystem files, Duration handshakeTimeout) {
@@ -58,6 +62,22 @@ public record AccessFiles(FileSystem files, Duration handshakeTimeout) {
                 ? access.client().basicPassword()
                 : new Secret.InFile(access.basicPasswordFile());
         return password == null ? Future.succeededFuture("") : secret(password);
+    }
+
+    /** Returns null if there is no proxy. */
+    public Future<@Nullable ProxyOptions> tunnel(Access access) {
+        Proxy proxy = access.client().proxy();
+        if (proxy == null) {
+            return Future.succeededFuture();
+        }
+        ProxyOptions tunnel = new ProxyOptions()
+                .setType(proxy.socks() ? ProxyType.SOCKS5 : ProxyType.HTTP)
+                .setHost(proxy.host())
+                .setPort(proxy.port());
+        return proxy.login() == null
+                ? Future.succeededFuture(tunnel)
+                : secret(proxy.login().password())
+                        .map(tunnel.setUsername(proxy.login().username())::setPassword);
     }
 
     public Future<ClientSSLOptions> tls(Access access) {

@@ -1,6 +1,5 @@
 package io.quorumwatch.client;
 
-import io.quorumwatch.config.ClientOptions.Login;
 import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.ListenAddress;
 import io.vertx.core.Future;
@@ -9,8 +8,6 @@ import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.ProxyOptions;
-import io.vertx.core.net.ProxyType;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -52,39 +49,29 @@ public record Requests(HttpClientAgent client, AccessFiles files) {
                         : Future.succeededFuture(options));
     }
 
-    /** Connects. Failures name the proxy, so that a stopped proxy is not mistaken for a stopped server. */
     public Future<HttpClientConnection> connect(Endpoint endpoint, RequestOptions prepared) {
+        return client.connect(prepared).recover(failure -> Future.failedFuture(namingProxy(endpoint, failure)));
+    }
+
+    /** Makes a failure to connect name the endpoint's proxy, so that a stopped proxy is not mistaken for a stopped server. */
+    public static Throwable namingProxy(Endpoint endpoint, Throwable failure) {
         Proxy proxy = endpoint.access().client().proxy();
-        return client.connect(prepared).recover(failure -> {
-            if (proxy != null && (failure instanceof ConnectException || failure instanceof UnknownHostException)) {
-                return Future.failedFuture(new IOException(
-                        "via proxy " + new ListenAddress(proxy.host(), proxy.port()) + ": " + failure.getMessage()));
-            }
-            return Future.failedFuture(failure);
-        });
+        return proxy != null && (failure instanceof ConnectException || failure instanceof UnknownHostException)
+                ? new IOException(
+                        "via proxy " + new ListenAddress(proxy.host(), proxy.port()) + ": " + failure.getMessage())
+                : failure;
     }
 
     private Future<?> applyProxy(Endpoint endpoint, RequestOptions options) {
-        Proxy proxy = endpoint.access().client().proxy();
-        if (proxy == null) {
-            return Future.succeededFuture();
-        }
-        Login login = proxy.login();
-        if (endpoint.isForwarded()) {
-            options.setServer(SocketAddress.inetSocketAddress(proxy.port(), proxy.host()));
-            return login == null
-                    ? Future.succeededFuture()
-                    : files.secret(login.password())
-                            .map(password -> options.putHeader(
-                                    HttpHeaders.PROXY_AUTHORIZATION, AccessFiles.basic(login.username(), password)));
-        }
-        ProxyOptions tunnel = new ProxyOptions()
-                .setType(proxy.socks() ? ProxyType.SOCKS5 : ProxyType.HTTP)
-                .setHost(proxy.host())
-                .setPort(proxy.port());
-        Future<ProxyOptions> authenticated = login == null
-                ? Future.succeededFuture(tunnel)
-                : files.secret(login.password()).map(tunnel.setUsername(login.username())::setPassword);
-        return authenticated.map(options::setProxyOptions);
+        return files.tunnel(endpoint.access()).map(proxy -> {
+            if (proxy == null || !endpoint.isForwarded()) {
+                return options.setProxyOptions(proxy);
+            }
+            if (proxy.getUsername() != null) {
+                options.putHeader(
+                        HttpHeaders.PROXY_AUTHORIZATION, AccessFiles.basic(proxy.getUsername(), proxy.getPassword()));
+            }
+            return options.setServer(SocketAddress.inetSocketAddress(proxy.getPort(), proxy.getHost()));
+        });
     }
 }

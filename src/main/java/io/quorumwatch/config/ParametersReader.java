@@ -3,6 +3,7 @@ package io.quorumwatch.config;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -18,6 +19,9 @@ final class ParametersReader {
     /** What counts members or clients is reckoned with as an int; no committee and no round is as large. */
     private static final Map<String, Long> MOST =
             Map.of(Parameters.COMMITTEE_SIZE, 1_000L, MIN_PARTICIPANTS, 1_000_000L);
+
+    private static final List<String> SSL_MODES =
+            List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full");
 
     private ParametersReader() {}
 
@@ -44,14 +48,16 @@ final class ParametersReader {
             case DURATION -> setting.duration(SHORTEST);
             case NUMBER -> {
                 Long most = MOST.get(name);
-                yield most == null ? setting.wholeNumber(0, Long.MAX_VALUE) : setting.wholeNumber(1, most);
+                yield most == null
+                        ? setting.wholeNumber(0, name.endsWith("-port") ? 65_535 : Long.MAX_VALUE)
+                        : setting.wholeNumber(1, most);
             }
             case NUMBERS ->
                 setting.items().stream()
                         .map(item -> item.wholeNumber(1, Long.MAX_VALUE))
                         .filter(Objects::nonNull)
                         .toList();
-            case TEXT, CLUSTER -> setting.text();
+            case TEXT, CLUSTER -> name.equals("postgres-sslmode") ? setting.oneOf(SSL_MODES) : setting.text();
         };
     }
 

@@ -6,6 +6,8 @@ import io.quorumwatch.config.Parameters;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.ConnectOptions;
+import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
 
 /**
@@ -34,6 +36,18 @@ record CheckRun(
 
     Future<ClientSSLOptions> tls() {
         return shared.files().tls(endpoint.access());
+    }
+
+    /** For a TCP connection. A filtered port must fail before the deadline, to be told from a server that hangs. */
+    Future<ConnectOptions> connectOptions() {
+        return shared.files()
+                .tunnel(endpoint.access())
+                .map(proxy -> new ConnectOptions()
+                        .setRemoteAddress(SocketAddress.inetSocketAddress(endpoint.port(), endpoint.host()))
+                        .setHost(endpoint.verifiedName())
+                        .setPort(endpoint.port())
+                        .setProxyOptions(proxy)
+                        .setTimeout((int) timeout().toMillis() - 500));
     }
 
     /** Registers the closing of a connection. It runs at once if the run is over. */

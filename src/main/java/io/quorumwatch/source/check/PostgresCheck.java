@@ -2,196 +2,245 @@ package io.quorumwatch.source.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
-import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.client.Requests;
+import io.quorumwatch.config.MemberConfig.Access;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
 import io.vertx.pgclient.PgBuilder;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgException;
 import io.vertx.pgclient.SslMode;
 import io.vertx.sqlclient.ClosedConnectionException;
 import io.vertx.sqlclient.Pool;
-import java.net.SocketException;
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Checks PostgreSQL's own port: a write commits one row, and any other kind starts a login without credentials, as pg_isready does. */
 final class PostgresCheck implements Check {
 
     /**
-     * A commit that waits for a standby or a disk outlives its client. It keeps the lock on this one row, so later checks end at their
-     * statement timeout instead of using up the server's connections.
+     * One transaction. Its settings are local, because PgBouncer rejects them as startup parameters and shares sessions.
+     *
+     * <p>A commit that waits for a standby or a disk outlives its client, and keeps its locks. Later checks wait for its advisory lock and
+     * end at their statement timeout, so they neither use up the server's connections nor mistake it for another client's lock on the row.
      *
      * <p>The row fits into its page even on a full disk, where inserts fail. So the series exceeds the smallest {@code work_mem}, and needs
      * 70 kB of new space for a temporary file. Unlike a temporary table, that changes no catalog and needs no privilege.
      */
-    private static final String WRITE =
-            "INSERT INTO quorumwatch SELECT {row} + min(n), now() FROM generate_series(1, 5000) n"
-                    + " ON CONFLICT (id) DO UPDATE SET at = excluded.at";
+    private static final String WRITE = """
+            SET LOCAL statement_timeout = '4s'; SET LOCAL lock_timeout = 0; SELECT pg_advisory_xact_lock(1903652725, {row});
+            SET LOCAL lock_timeout = '2s'; SET LOCAL work_mem = '64kB'; SET LOCAL temp_tablespaces = '';
+            INSERT INTO quorumwatch SELECT {row} + min(n), now() FROM generate_series(1, 5000) n
+            ON CONFLICT (id) DO UPDATE SET at = excluded.at""";
 
-    /** Shorter than the deadline of a check, so that these timeouts are distinguishable from it. */
-    private static final int TIMEOUT_MILLIS = 4000;
+    /**
+     * The first pattern that matches the start of "SQLSTATE routine message" decides. The routine tells a limit of our role or database
+     * from that of the server. PgBouncer reports everything as 08P01.
+     */
+    private static final List<Map.Entry<String, Fault>> FAULTS = List.of(
+            Map.entry("28|42501 aclcheck|\\w+ (InitializeSessionUserId|CheckMyDatabase)", Fault.ACCESS),
+            Map.entry("53300|08P01.*max_client_conn", Fault.CONNECTION_LIMIT),
+            Map.entry("57P0[123]|54000|58030|42501.*Read-only file system", Fault.UNAVAILABLE),
+            Map.entry("53100", Fault.NO_SPACE),
+            Map.entry("25006", Fault.READ_ONLY),
+            Map.entry("55P03", Fault.LOCK),
+            Map.entry("08P01.*SSL required", Fault.TLS),
+            Map.entry("42501|08P01.*(authentication|no such user|rejected|not allowed|pg_hba)", Fault.ACCESS),
+            Map.entry("0A|22|23|3D|3F|42|53400|08P01.*(database|unsupported)", Fault.SETTINGS));
 
-    /** The SQLSTATE classes of a login, a database, a table, a privilege or a limit that is wrong for the agent alone. */
-    private static final Pattern OWN_FAULT = Pattern.compile("(0A|22|23|28|3D|3F|42)...|53400");
-
-    private static final Pattern ERROR = Pattern.compile("\0C(\\w{5})\0M([^\0]*)\0");
+    private static final Pattern ERROR = Pattern.compile("(?s)\0C(\\w{5})\0M([^\0]*)(?:.*?\0R(\\w+))?.*?\0\0");
+    private static final String QUERY_CANCELED = "57014";
     private static final int PROTOCOL_VERSION = 3 << 16;
     private static final int SSL_REQUEST = 80_877_103;
     private static final int MAX_BYTES = 16 * 1024;
 
-    /** A port at which PostgreSQL was never reached may be the wrong one, or closed to the agent alone. */
-    private int reachedPort;
-
     /** Agents that shared a row would wait for each other's commits, and time out on a disk that is merely slow. */
     private final int row = ThreadLocalRandom.current().nextInt(100);
 
+    /** It is kept, because each client loads the TLS key again. */
+    private @Nullable NetClient client;
+
+    /** Whether pg_hba.conf has ever admitted the login. Until then a rejection is expected, and shows that the server responds. */
+    private boolean admitted;
+
     @Override
     public Future<CheckResult> run(CheckRun run) {
-        Endpoint target = run.endpoint();
         if (run.kind() == Kind.WRITE
-                && (!run.hasOwnCredentials() || target.access().basicUser() == null)) {
-            return Future.succeededFuture(CheckResult.denied("write-check has no basic-auth"));
+                && (!run.hasOwnCredentials() || run.endpoint().access().basicUser() == null)) {
+            return Future.succeededFuture(CheckResult.of(Fault.SETTINGS, "write-check has no basic-auth"));
         }
-        NetClientOptions options = new NetClientOptions()
-                .setConnectTimeout(TIMEOUT_MILLIS)
-                .setReadIdleTimeout((int) run.timeout().toSeconds() + 1);
-        return (run.kind() == Kind.WRITE ? write(run, options) : connect(run, options))
-                .andThen(response -> reachedPort = response.succeeded() ? target.port() : reachedPort)
-                .otherwise(thrown -> classify(run, thrown));
+        boolean tls = !mode(run).matches("disable|allow");
+        return attempt(run, tls)
+                .compose(first -> mode(run).matches("allow|prefer")
+                                && (first.fault() == Fault.TLS || first.fault() == Fault.ACCESS)
+                        // As in libpq. If both attempts are rejected, the one that got further explains why.
+                        ? attempt(run, !tls)
+                                .map(second -> isWrongTransport(second) && first.fault() != Fault.TLS ? first : second)
+                        : Future.succeededFuture(first));
     }
 
-    /** Only a network error, an expired certificate or the server's own error is a failed write. */
-    private CheckResult classify(CheckRun run, Throwable thrown) {
-        if (thrown instanceof SocketException && reachedPort != run.endpoint().port()) {
-            return CheckResult.denied("cannot reach port " + run.endpoint().port());
-        }
-        boolean network = thrown instanceof SocketException || thrown instanceof ClosedConnectionException;
-        return network || thrown instanceof SSLException || run.kind() != Kind.WRITE
-                ? CheckResult.of(thrown)
-                : CheckResult.denied(String.valueOf(thrown.getMessage()));
+    private static boolean isWrongTransport(CheckResult result) {
+        return result.fault() == Fault.TLS || String.valueOf(result.error()).contains("pg_hba.conf");
     }
 
-    private static String parameter(CheckRun run, String name, String otherwise) {
-        return Objects.requireNonNullElse(run.parameters().text("postgres-" + name), otherwise);
+    private Future<CheckResult> attempt(CheckRun run, boolean tls) {
+        return (tls ? tls(run) : Future.<ClientSSLOptions>succeededFuture())
+                .compose(ssl -> run.connectOptions().compose(to -> {
+                    // The client library verifies the host that it connects to, and a certificate does not name a pod's
+                    // address.
+                    if (mode(run).equals("verify-full")) {
+                        to.setRemoteAddress(null).setHost(run.endpoint().name());
+                    }
+                    return run.kind() == Kind.WRITE ? write(run, to, ssl) : login(run, to, ssl);
+                }))
+                .otherwise(thrown -> CheckResult.of(Requests.namingProxy(run.endpoint(), thrown)));
     }
 
-    private static Future<CheckResult> connect(CheckRun run, NetClientOptions options) {
-        NetClient client = run.vertx().createNetClient(options);
-        run.onEnd(client::close);
-        byte[] login =
-                ("user\0quorumwatch\0database\0" + parameter(run, "database", "postgres") + "\0\0").getBytes(UTF_8);
-        return client.connect(run.endpoint().port(), run.endpoint().host()).compose(socket -> {
+    /** As in libpq, every mode sends the client certificate, and {@code require} verifies the server if there is a CA. */
+    private static Future<ClientSSLOptions> tls(CheckRun run) {
+        Access access = run.endpoint().access();
+        boolean verifies = mode(run).startsWith("verify")
+                || (mode(run).equals("require") && access.caFile() != null && !access.insecureSkipVerify());
+        return run.tls()
+                .map(ssl -> ssl.setTrustAll(!verifies)
+                        .setHostnameVerificationAlgorithm(mode(run).equals("verify-full") ? "HTTPS" : ""));
+    }
+
+    private static String mode(CheckRun run) {
+        return Objects.requireNonNullElse(run.parameters().text("postgres-sslmode"), "prefer");
+    }
+
+    private static String database(CheckRun run) {
+        return Objects.requireNonNullElse(run.parameters().text("postgres-database"), "postgres");
+    }
+
+    private static CheckResult classify(String state, @Nullable String routine, String message) {
+        return FAULTS.stream()
+                .filter(fault -> (state + " " + routine + " " + message).matches("(?s)(" + fault.getKey() + ").*"))
+                .findFirst()
+                .map(fault -> CheckResult.of(fault.getValue(), message))
+                .orElse(state.equals(QUERY_CANCELED) ? CheckResult.TIMED_OUT : CheckResult.failed(message));
+    }
+
+    private Future<CheckResult> login(CheckRun run, ConnectOptions to, @Nullable ClientSSLOptions ssl) {
+        byte[] login = ("user\0quorumwatch\0database\0" + database(run) + "\0\0").getBytes(UTF_8);
+        Buffer startup = Buffer.buffer()
+                .appendInt(8 + login.length)
+                .appendInt(PROTOCOL_VERSION)
+                .appendBytes(login);
+        client = client == null ? run.vertx().createNetClient() : client;
+        return client.connect(to).compose(socket -> {
+            run.onEnd(socket::close);
             Promise<CheckResult> result = Promise.promise();
             Buffer received = Buffer.buffer();
             socket.exceptionHandler(result::tryFail)
-                    .closeHandler(closed -> result.tryFail("the connection was closed"));
-            socket.handler(chunk -> read(
-                    received.appendBuffer(chunk, 0, Math.min(chunk.length(), MAX_BYTES - received.length())), result));
-            var unused = socket.write(Buffer.buffer()
-                    .appendInt(8 + login.length)
-                    .appendInt(PROTOCOL_VERSION)
-                    .appendBytes(login));
+                    .closeHandler(closed -> result.tryFail(new ClosedChannelException()));
+            socket.handler(chunk -> {
+                if (ssl != null && received.length() == 0 && chunk.toString().matches("[SN]")) {
+                    upgrade(run, socket, ssl, chunk)
+                            .compose(ready -> socket.write(startup))
+                            .onFailure(result::tryFail);
+                } else {
+                    read(
+                            received.appendBuffer(chunk, 0, Math.min(chunk.length(), MAX_BYTES - received.length())),
+                            result);
+                }
+            });
+            var unused = socket.write(
+                    ssl == null ? startup : Buffer.buffer().appendInt(8).appendInt(SSL_REQUEST));
             return result.future();
         });
     }
 
+    private static Future<Void> upgrade(CheckRun run, NetSocket socket, ClientSSLOptions ssl, Buffer offer) {
+        if (offer.getByte(0) == 'S') {
+            return socket.upgradeToSsl(ssl);
+        }
+        return mode(run).equals("prefer")
+                ? Future.succeededFuture()
+                : Future.failedFuture(new SSLException("the server does not use TLS"));
+    }
+
     /** A request for a password passes. Without one, the server may still refuse the session before it is ready for a query. */
-    private static void read(Buffer received, Promise<CheckResult> result) {
+    private void read(Buffer received, Promise<CheckResult> result) {
         String text = received.toString(UTF_8);
         Matcher error = ERROR.matcher(text);
+        admitted |= text.startsWith("R\0");
         if (error.find()) {
-            result.tryComplete(
-                    OWN_FAULT.matcher(error.group(1)).matches()
-                            ? CheckResult.PASSED
-                            : CheckResult.failed(error.group(2)));
+            CheckResult refusal = classify(error.group(1), error.group(3), error.group(2));
+            boolean lockedOut = admitted && text.startsWith("E") && refusal.fault() == Fault.ACCESS;
+            boolean expected = refusal.fault() == Fault.ACCESS || refusal.fault() == Fault.SETTINGS;
+            result.tryComplete(expected && !lockedOut ? CheckResult.PASSED : refusal);
         } else if (text.startsWith("Ecould not fork")) {
-            result.tryComplete(CheckResult.failed(text.substring(1)));
+            result.tryComplete(CheckResult.of(Fault.CONNECTION_LIMIT, text.substring(1)));
         } else if (!text.matches("(?s)[RE](\0.*)?")) {
-            result.tryComplete(CheckResult.denied("the port does not speak PostgreSQL's protocol"));
+            result.tryComplete(CheckResult.of(Fault.SETTINGS, "the port does not speak PostgreSQL's protocol"));
         } else if (text.contains("Z\0\0\0\5")
                 || (text.startsWith("R") && received.length() >= 9 && received.getInt(5) != 0)) {
             result.tryComplete(CheckResult.PASSED);
         }
     }
 
-    private Future<CheckResult> write(CheckRun run, NetClientOptions options) {
-        String mode = parameter(run, "sslmode", "prefer");
-        if (!mode.matches("disable|prefer|require|verify-ca|verify-full")) {
-            return Future.succeededFuture(
-                    CheckResult.denied("postgres-sslmode must be disable, prefer, require, verify-ca or verify-full"));
-        }
-        Future<ClientSSLOptions> tls = mode.startsWith("verify")
-                ? run.tls()
-                : Future.succeededFuture(new ClientSSLOptions().setTrustAll(true));
-        return run.password()
-                .compose(password -> tls.compose(trust -> {
-                    ClientSSLOptions ssl =
-                            trust.copy().setHostnameVerificationAlgorithm(mode.equals("verify-full") ? "HTTPS" : "");
-                    PgConnectOptions server = new PgConnectOptions()
-                            .setHost(host(run))
-                            .setPort(run.endpoint().port())
-                            .setDatabase(parameter(run, "database", "postgres"))
-                            .setUser(run.endpoint().access().basicUser())
-                            .setPassword(password)
-                            .setSslMode(SslMode.of(mode))
-                            .setSslOptions(ssl)
-                            .addProperty("application_name", "quorumwatch")
-                            .addProperty("work_mem", "64kB")
-                            .addProperty("temp_tablespaces", "")
-                            .addProperty("statement_timeout", "" + TIMEOUT_MILLIS);
-                    Pool pool = PgBuilder.pool()
-                            .with(options)
-                            .connectingTo(server)
-                            .using(run.vertx())
-                            .build();
-                    run.onEnd(pool::close);
-                    return pool.query(WRITE.replace("{row}", "" + row))
-                            .execute()
-                            .recover(thrown -> mode.startsWith("verify") && !(thrown instanceof PgException)
-                                    ? handshake(run, options, ssl)
-                                            .transform(again -> Future.failedFuture(
-                                                    again.cause() instanceof SSLException cause ? cause : thrown))
-                                    : Future.failedFuture(thrown));
-                }))
-                .map(CheckResult.PASSED)
-                .recover(thrown -> thrown instanceof PgException error
-                        ? Future.succeededFuture(
-                                OWN_FAULT
-                                                .matcher(String.valueOf(error.getSqlState()))
-                                                .matches()
-                                        ? CheckResult.denied(error.getErrorMessage())
-                                        : CheckResult.failed(String.valueOf(error.getErrorMessage())))
-                        : Future.failedFuture(thrown));
-    }
-
-    /** The client library verifies the host that it connects to, so a pod's address would not match its certificate. */
-    private static String host(CheckRun run) {
-        return parameter(run, "sslmode", "").equals("verify-full")
-                ? run.endpoint().name()
-                : run.endpoint().host();
-    }
-
-    /** The client library drops the cause of a failed TLS handshake, so it takes another one to learn it. */
-    private static Future<Void> handshake(CheckRun run, NetClientOptions options, ClientSSLOptions ssl) {
-        NetClient client = run.vertx().createNetClient(options);
-        run.onEnd(client::close);
-        return client.connect(run.endpoint().port(), host(run)).compose(socket -> {
-            Promise<Buffer> offer = Promise.promise();
-            socket.handler(offer::tryComplete)
-                    .exceptionHandler(offer::tryFail)
-                    .closeHandler(closed -> offer.tryFail("the connection was closed"));
-            return socket.write(Buffer.buffer().appendInt(8).appendInt(SSL_REQUEST))
-                    .compose(sent -> offer.future())
-                    .compose(reply -> reply.getByte(0) == 'S' ? socket.upgradeToSsl(ssl) : Future.succeededFuture());
+    private Future<CheckResult> write(CheckRun run, ConnectOptions to, @Nullable ClientSSLOptions ssl) {
+        NetClientOptions transport = new NetClientOptions()
+                .setProxyOptions(to.getProxyOptions())
+                .setConnectTimeout(to.getTimeout())
+                .setReadIdleTimeout((int) run.timeout().toSeconds() + Runner.MAX_POSTPONEMENTS + 1);
+        PgConnectOptions server = new PgConnectOptions()
+                .setHost(
+                        to.getRemoteAddress() == null
+                                ? to.getHost()
+                                : to.getRemoteAddress().host())
+                .setPort(to.getPort())
+                .setDatabase(database(run))
+                .setUser(run.endpoint().access().basicUser())
+                .setSslMode(ssl == null ? SslMode.DISABLE : SslMode.REQUIRE)
+                .setSslOptions(ssl)
+                .setProperties(Map.of("application_name", "quorumwatch", "client_encoding", "utf8"));
+        return run.password().compose(password -> {
+            Pool pool = PgBuilder.pool()
+                    .with(transport)
+                    .connectingTo(server.setPassword(password))
+                    .using(run.vertx())
+                    .build();
+            // A pool that is closed during a hung query never finishes closing. The idle timeout ends such a query.
+            return pool.query(WRITE.replace("{row}", "" + row))
+                    .execute()
+                    .andThen(ended -> pool.close())
+                    .map(CheckResult.PASSED)
+                    .recover(thrown -> {
+                        if (thrown instanceof PgException error) {
+                            return Future.succeededFuture(
+                                    classify(error.getSqlState(), error.getRoutine(), error.getErrorMessage()));
+                        }
+                        if (thrown instanceof IOException || thrown instanceof ClosedConnectionException) {
+                            return Future.failedFuture(
+                                    thrown instanceof IOException ? thrown : new ClosedChannelException());
+                        }
+                        CheckResult unexplained = CheckResult.of(
+                                ssl == null ? Fault.SETTINGS : Fault.TLS, String.valueOf(thrown.getMessage()));
+                        // The client library drops the cause of a failed TLS handshake, so it takes another one to
+                        // learn it.
+                        return ssl == null || mode(run).equals("prefer")
+                                ? Future.succeededFuture(unexplained)
+                                : login(run, to, ssl).map(unexplained);
+                    });
         });
     }
 }

@@ -2,14 +2,12 @@ package io.quorumwatch.source.check;
 
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
-import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.client.Requests;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
-import io.vertx.core.net.SocketAddress;
 import java.net.ProtocolException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
@@ -41,21 +39,13 @@ final class ZooKeeperCheck implements Check {
 
     @Override
     public Future<CheckResult> run(CheckRun run) {
-        Endpoint to = run.endpoint();
-        if (to.access().client().proxy() != null) {
-            return Future.succeededFuture(CheckResult.of(Fault.SETTINGS, "a session cannot use the member's proxy"));
-        }
-        ConnectOptions options = new ConnectOptions()
-                .setRemoteAddress(SocketAddress.inetSocketAddress(to.port(), to.host()))
-                .setHost(to.verifiedName())
-                .setPort(to.port())
-                // A filtered port must fail before the deadline, to be told from a server that hangs.
-                .setTimeout((int) run.timeout().toMillis() - 500);
         client = client == null ? run.vertx().createNetClient() : client;
-        return (run.parameters().number("secure-client-port", 0) > 0
-                        ? run.tls().map(tls -> options.setSsl(true).setSslOptions(tls))
-                        : Future.succeededFuture(options))
+        return run.connectOptions()
+                .compose(to -> run.parameters().number("secure-client-port", 0) > 0
+                        ? run.tls().map(tls -> to.setSsl(true).setSslOptions(tls))
+                        : Future.succeededFuture(to))
                 .compose(client::connect)
+                .recover(thrown -> Future.failedFuture(Requests.namingProxy(run.endpoint(), thrown)))
                 .compose(socket -> converse(run, new Connection(run, socket)));
     }
 

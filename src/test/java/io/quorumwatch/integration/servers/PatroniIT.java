@@ -9,7 +9,9 @@ import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.HttpProbe;
 import io.quorumwatch.testing.process.Programs;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -23,8 +25,9 @@ class PatroniIT {
         Path python = Programs.require("patroni-lab").resolve("bin/python");
         Path postgres = Programs.require("postgres").toRealPath();
         Path psql = postgres.resolveSibling("psql");
+        List<String> pgbouncer = unprivileged(Programs.require("pgbouncer").toString(), "pgbouncer.ini");
         ManualPage page = ManualPage.of("patroni");
-        List<Integer> ports = FreePorts.takeStable(2);
+        List<Integer> ports = FreePorts.takeStable(3);
         String superuserPassword = UUID.randomUUID().toString();
         try (EtcdCluster dcs = EtcdCluster.start(1);
                 Node node = new Node("patroni")) {
@@ -37,7 +40,7 @@ class PatroniIT {
                       dcs: {ttl: 120, loop_wait: 2, retry_timeout: 50}
                       initdb: [no-sync, {locale: C}, {encoding: UTF8}]
                     postgresql:
-                      listen: "127.0.0.1:%2$d"
+                      listen: "127.0.0.1,::1:%2$d"
                       connect_address: "127.0.0.1:%2$d"
                       data_dir: "%4$s/data"
                       pgpass: "%4$s/pgpass"
@@ -45,7 +48,8 @@ class PatroniIT {
                       authentication:
                         superuser: {username: postgres, password: "%6$s"}
                         replication: {username: replicator, password: "%6$s"}
-                      parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap}
+                      parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap,
+                        ssl: "on", ssl_cert_file: "%8$s", ssl_ca_file: "%8$s", ssl_key_file: "%4$s/server.key"}
                       pg_hba:
                         - %7$s
                         - host all postgres 127.0.0.1/32 scram-sha-256
@@ -57,7 +61,10 @@ class PatroniIT {
                             node.directory(),
                             postgres.getParent(),
                             superuserPassword,
-                            page.inline("AGENT_IP").replace("AGENT_IP", "127.0.0.1")));
+                            page.inline("AGENT_IP").replace("AGENT_IP", "127.0.0.1"),
+                            PostgresCases.TLS.resolve("agent.pem")));
+            Path key = node.write("server.key", Files.readString(PostgresCases.TLS.resolve("agent.key")));
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
             ChildProcess patroni = node.start(unprivileged(python.toString(), "-m", "patroni", "patroni.yaml"));
             // Patroni detaches PostgreSQL, and stops it only in an orderly shutdown.
             try (AutoCloseable shutdown =
@@ -76,6 +83,17 @@ class PatroniIT {
                         .assertPasses("connect", "write");
 
                 assertThat(node.run(psql, script + "rows.sql")).asInt().isPositive();
+
+                try (PostgresCases cases = new PostgresCases(node, ports.get(1), superuserPassword)) {
+                    cases.everyKindOfHostWorks();
+                    cases.aLockOnTheTableOrRowIsNoTimeout();
+                    cases.limitsOfTheRoleAreNotTheServers();
+                    cases.aLockoutDeniesBothChecks();
+                    cases.tlsWorksAsInLibpq();
+                    cases.bothChecksPassThroughPgBouncer(pgbouncer, ports.get(2), "session", "disable");
+                    cases.bothChecksPassThroughPgBouncer(pgbouncer, ports.get(2), "transaction", "require");
+                    cases.aHungCommitStaysATimeout();
+                }
             }
         }
     }

@@ -1,8 +1,10 @@
 package io.quorumwatch.source.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ClusterConfig;
@@ -67,28 +69,58 @@ class PostgresCheckVertxTest {
 
     @ParameterizedTest
     @CsvSource({
-        "connect, 28000, PASSED",
-        "connect, 3D000, PASSED",
-        "connect, 53300, FAILED",
-        "connect, 57P03, FAILED",
-        "write, 28P01, DENIED",
-        "write, 42501, DENIED",
-        "write, 53100, FAILED",
-        "write, 53300, FAILED",
-        "write, 53400, DENIED"
+        "connect, 28000, ClientAuthentication, no pg_hba.conf entry, PASSED,",
+        "connect, 3D000, InitPostgres, database does not exist, PASSED,",
+        "connect, 53300, InitProcess, too many clients already, FAILED, CONNECTION_LIMIT",
+        "connect, 57P03, ProcessStartupPacket, starting up, FAILED, UNAVAILABLE",
+        "connect, 08P01, , no more connections allowed (max_client_conn), FAILED, CONNECTION_LIMIT",
+        "connect, 08P01, , SSL required, DENIED, TLS",
+        "write, 28P01, auth_failed, password authentication failed, DENIED, ACCESS",
+        "write, 42501, aclcheck_error, permission denied, DENIED, ACCESS",
+        "write, 42501, mdopenfork, could not open file: Read-only file system, FAILED, UNAVAILABLE",
+        "write, 42P01, parserOpenTable, relation does not exist, DENIED, SETTINGS",
+        "write, 53100, BufFileDumpBuffer, No space left on device, FAILED, NO_SPACE",
+        "write, 53300, InitPostgres, remaining connection slots are reserved, FAILED, CONNECTION_LIMIT",
+        "write, 53300, InitializeSessionUserId, too many connections for role, DENIED, ACCESS",
+        "write, 55000, CheckMyDatabase, not currently accepting connections, DENIED, ACCESS",
+        "write, 53400, FileWrite, exceeds temp_file_limit, DENIED, SETTINGS",
+        "write, 08P01, , pgbouncer cannot connect to server, FAILED,",
+        "write, XX001, ReadBuffer_common, invalid page, FAILED,"
     })
-    void anErrorIsTheAgentsOrEverybodys(String kind, String state, Outcome outcome) throws Exception {
-        response = error(state);
+    void classifiesAnError(String kind, String state, String routine, String message, Outcome outcome, Fault fault)
+            throws Exception {
+        response = error(state, message + (routine == null ? "" : "\0Ffile.c\0L1\0R" + routine));
 
         ClientCheck check = first(kind, LOGIN);
 
         assertThat(check.outcome()).isEqualTo(outcome);
-        assertThat(check.error()).isEqualTo(outcome == Outcome.PASSED ? null : "the reason");
+        assertThat(check.fault()).isEqualTo(fault);
+        assertThat(check.error()).isEqualTo(outcome == Outcome.PASSED ? null : message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connect", "write"})
+    void goesThroughTheProxy(String kind) throws Exception {
+        response = Buffer.buffer("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n");
+        int port = server.actualPort();
+
+        ClientCheck check = first(kind, LOGIN + "proxy-url: 'http://127.0.0.1:" + port + "',");
+
+        assertThat(received).singleElement().asString().startsWith("CONNECT 127.0.0.1:" + port);
+        assertThat(check.fault()).isEqualTo(Fault.UNREACHABLE);
+        assertThat(check.error()).startsWith("via proxy");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"postgres-port: 70000, 65535", "postgres-sslmode: requir, verify-full"})
+    void aWrongParameterIsRejectedAtStart(String parameter, String allowed) {
+        assertThatThrownBy(() -> first("connect", "parameters: {" + parameter + "},"))
+                .hasMessageContaining(allowed);
     }
 
     @Test
     void aTrustedLoginCanStillBeRefused() throws Exception {
-        response = authentication(0).appendBuffer(error("53300"));
+        response = authentication(0).appendBuffer(error("53300", "too many clients"));
 
         assertThat(first("connect", "").outcome()).isEqualTo(Outcome.FAILED);
     }
@@ -133,15 +165,6 @@ class PostgresCheckVertxTest {
     }
 
     @Test
-    void aWriteSetsItsEncodingAndLimits() throws Exception {
-        response = error("28P01");
-
-        assertThat(first("write", LOGIN).passed()).isFalse();
-        assertThat(received.get(0))
-                .contains("client_encoding\0utf8", "statement_timeout\0" + 4000, "work_mem\0" + "64kB");
-    }
-
-    @Test
     void thePasswordOfTheRestApiIsNotSent() throws Exception {
         assertThat(first("write", "basic-auth: {username: u, password: p}, write-check: true,")
                         .outcome())
@@ -151,11 +174,11 @@ class PostgresCheckVertxTest {
 
     @ParameterizedTest
     @CsvSource({"connect", "write"})
-    void aPortThatWasNeverReachedIsNoOutage(String kind) throws Exception {
+    void aClosedPortIsRefused(String kind) throws Exception {
         int port = server.actualPort();
         server.close().await();
 
-        assertThat(first(kind, LOGIN, port).outcome()).isEqualTo(Outcome.DENIED);
+        assertThat(first(kind, LOGIN, port).fault()).isEqualTo(Fault.REFUSED);
     }
 
     @Test
@@ -174,8 +197,8 @@ class PostgresCheckVertxTest {
 
     private ClientCheck first(String kind, String keys, int port) throws Exception {
         ClusterConfig cluster = CustomProfiles.cluster(
-                "parameters: {postgres-sslmode: {type: text, default: disable}}\nchecks: {" + kind
-                        + ": {protocol: postgres}}",
+                "parameters: {postgres-sslmode: {type: text, default: disable}, postgres-port: {type: number}}\nchecks: {"
+                        + kind + ": {protocol: postgres}}",
                 keys + " members: [{name: a, metrics: 'https://127.0.0.1:" + port + "'}]");
         LookReader reader = Profiles.load().readerFor(cluster);
         MemberReading reading = reader.read(
@@ -200,8 +223,8 @@ class PostgresCheckVertxTest {
         return Buffer.buffer("R").appendInt(8).appendInt(method);
     }
 
-    private static Buffer error(String state) {
-        String fields = "SFATAL\0VFATAL\0C" + state + "\0Mthe reason\0\0";
+    private static Buffer error(String state, String message) {
+        String fields = "SFATAL\0VFATAL\0C" + state + "\0M" + message + "\0\0";
         return Buffer.buffer("E").appendInt(4 + fields.length()).appendString(fields);
     }
 }

@@ -1,0 +1,184 @@
+package io.quorumwatch.integration.servers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.ClientCheck.Fault;
+import io.quorumwatch.bus.ClientCheck.Outcome;
+import io.quorumwatch.testing.OneCheck;
+import io.quorumwatch.testing.Waiting;
+import io.vertx.core.Vertx;
+import io.vertx.pgclient.PgConnectOptions;
+import io.vertx.pgclient.PgConnection;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Runs both checks against production settings of a running PostgreSQL server, which has the manual's role and table. */
+final class PostgresCases implements AutoCloseable {
+
+    /** Its certificate {@code agent.pem} is self-signed, and names only 127.0.0.1. */
+    static final Path TLS = Path.of("src/test/resources/tls").toAbsolutePath();
+
+    private static final List<String> KINDS = List.of("connect", "write");
+    private static final String OPEN = "host all all all scram-sha-256";
+
+    private final Vertx vertx = Vertx.vertx();
+    private final Node node;
+    private final int port;
+    private final PgConnection admin;
+
+    PostgresCases(Node node, int port, String superuserPassword) {
+        this.node = node;
+        this.port = port;
+        PgConnectOptions login = new PgConnectOptions()
+                .setHost("127.0.0.1")
+                .setPort(port)
+                .setDatabase("postgres")
+                .setUser("postgres")
+                .setPassword(superuserPassword);
+        admin = PgConnection.connect(vertx, login).await();
+    }
+
+    void everyKindOfHostWorks() {
+        admit(OPEN);
+        for (String host : List.of("[::1]", "localhost")) {
+            KINDS.forEach(kind -> assertResult(check(kind, host + ":" + port, "prefer", ""), null));
+        }
+    }
+
+    void aLockOnTheTableOrRowIsNoTimeout() {
+        for (String lock : List.of("LOCK quorumwatch", "UPDATE quorumwatch SET at = now()")) {
+            OneCheck write = check("write");
+            assertResult(write, null);
+            execute("BEGIN; " + lock);
+            assertResult(write, Fault.LOCK);
+            execute("ROLLBACK");
+        }
+    }
+
+    void limitsOfTheRoleAreNotTheServers() {
+        execute("ALTER ROLE quorumwatch CONNECTION LIMIT 0");
+        assertResult(check("write"), Fault.ACCESS);
+        execute(
+                "ALTER ROLE quorumwatch CONNECTION LIMIT -1; ALTER ROLE quorumwatch SET default_transaction_read_only = on");
+        assertResult(check("write"), Fault.READ_ONLY);
+        execute("ALTER ROLE quorumwatch RESET ALL");
+    }
+
+    void aLockoutDeniesBothChecks() {
+        OneCheck login = check("connect");
+        assertResult(login, null);
+
+        admit("host all all all reject");
+
+        assertResult(login, Fault.ACCESS);
+        assertResult(check("write"), Fault.ACCESS);
+        // A server need not admit an agent that has no role.
+        assertResult(check("connect"), null);
+        admit(OPEN);
+    }
+
+    void tlsWorksAsInLibpq() {
+        String address = "127.0.0.1:" + port;
+        String otherCa = "ca-file: " + TLS.resolve("authority.pem");
+        String ca = "ca-file: " + TLS.resolve("agent.pem");
+        admit("hostssl all all all scram-sha-256");
+        for (String kind : KINDS) {
+            assertResult(check(kind, address, "allow", ""), null);
+            assertResult(check(kind, address, "prefer", otherCa), null);
+            assertResult(check(kind, address, "require", ""), null);
+            assertResult(check(kind, address, "require", otherCa), Fault.TLS);
+            assertResult(check(kind, "localhost:" + port, "verify-ca", ca), null);
+            assertResult(check(kind, "localhost:" + port, "verify-full", ca), Fault.TLS);
+            assertResult(check(kind, address, "verify-full", ca), null);
+        }
+        admit("hostssl all all all scram-sha-256 clientcert=verify-ca");
+        String identity = "cert-file: " + TLS.resolve("agent.pem") + ", key-file: " + TLS.resolve("agent.key");
+        assertResult(check("write", address, "require", ""), Fault.ACCESS);
+        assertResult(check("write", address, "require", identity), null);
+        admit("hostnossl all all all scram-sha-256");
+        assertResult(check("write"), null);
+        admit(OPEN);
+    }
+
+    void bothChecksPassThroughPgBouncer(List<String> command, int listen, String pooling, String sslmode) {
+        try (Node bouncer = new Node("pgbouncer")) {
+            bouncer.write("users", "\"quorumwatch\" \"secret\"\n");
+            bouncer.write("pgbouncer.ini", """
+                    [databases]
+                    * = host=127.0.0.1 port=%d
+                    [pgbouncer]
+                    listen_addr = 127.0.0.1
+                    listen_port = %d
+                    unix_socket_dir =
+                    auth_type = scram-sha-256
+                    auth_file = users
+                    pool_mode = %s
+                    client_tls_sslmode = %s
+                    client_tls_cert_file = %5$s/agent.pem
+                    client_tls_key_file = %5$s/agent.key
+                    """.formatted(port, listen, pooling, sslmode, TLS));
+            bouncer.start(command);
+            bouncer.awaitLog("process up");
+            for (String kind : KINDS) {
+                assertResult(check(kind, "127.0.0.1:" + listen, "prefer", ""), null);
+                assertResult(
+                        check(kind, "127.0.0.1:" + listen, "disable", ""),
+                        sslmode.equals("require") ? Fault.TLS : null);
+            }
+        }
+    }
+
+    /** The second run waits for the first one's commit, which holds the row. */
+    void aHungCommitStaysATimeout() {
+        execute("ALTER SYSTEM SET synchronous_standby_names = 'missing'");
+        execute("SELECT pg_reload_conf()");
+        OneCheck write = check("write");
+        node.await("the commit hangs", () -> assertThat(write.run().outcome()).isEqualTo(Outcome.TIMED_OUT));
+
+        ClientCheck second = write.run();
+
+        assertThat(second.outcome()).as("%s", second).isEqualTo(Outcome.TIMED_OUT);
+        assertThat(second.fault()).isNull();
+        execute("ALTER SYSTEM RESET synchronous_standby_names");
+        execute("SELECT pg_reload_conf()");
+        assertResult(write, null);
+    }
+
+    private void assertResult(OneCheck check, @Nullable Fault fault) {
+        // A reload of the server takes effect later, and saturated CPUs cause timeouts.
+        node.await("the check's fault is " + fault, () -> {
+            ClientCheck result = check.run();
+            assertThat(result.fault()).as("%s", result).isEqualTo(fault);
+            assertThat(result.passed()).as("%s", result).isEqualTo(fault == null);
+        });
+    }
+
+    private OneCheck check(String kind) {
+        return check(kind, "127.0.0.1:" + port, "prefer", "");
+    }
+
+    private OneCheck check(String kind, String address, String sslmode, String tls) {
+        return new OneCheck(
+                vertx,
+                "parameters: {postgres-sslmode: {type: text}}\nchecks: {" + kind + ": {protocol: postgres}}",
+                "write-check: {basic-auth: {username: quorumwatch, password: secret}}, tls: {%s}, parameters: {postgres-sslmode: %s}, members: [{name: a, metrics: 'https://%s'}]"
+                        .formatted(tls, sslmode, address));
+    }
+
+    private void admit(String rule) {
+        node.write("data/pg_hba.conf", "host all postgres all scram-sha-256\n" + rule + "\n");
+        execute("SELECT pg_reload_conf()");
+    }
+
+    private void execute(String sql) {
+        var unused = admin.query(sql).execute().await();
+    }
+
+    @Override
+    public void close() throws TimeoutException {
+        Waiting.await(vertx.close());
+    }
+}
