@@ -63,6 +63,12 @@ public interface Cluster extends AutoCloseable {
         return testbed().certificates().distrustAgent();
     }
 
+    /** Makes a secure cluster reject the agent's write check, but neither its scrapes nor the lab's client. */
+    Undo rejectWriteCheck();
+
+    /** Makes a secure cluster reject every client's writes, while its members stay healthy and can be scraped. */
+    Undo lockOutClients();
+
     /** Ends the cluster's own threads. The testbed ends its processes. */
     @Override
     default void close() {}

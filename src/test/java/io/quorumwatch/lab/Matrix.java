@@ -50,7 +50,9 @@ final class Matrix {
                 Fault.of("full-disks", ALL, CommonFaults.named("full-disk").injector()),
                 Fault.of("certificates-expired", ALL, Matrix::expireCertificates),
                 Fault.of(ServicePromises.CREDENTIALS_REVOKED, ALL, (cluster, all) -> cluster.revokeAgentCredentials()),
-                Fault.of(ServicePromises.MONITORING_BLOCKED, ALL, CommonFaults.each(Matrix::blockMonitoring))));
+                Fault.of(ServicePromises.MONITORING_BLOCKED, ALL, CommonFaults.each(Matrix::blockMonitoring)),
+                Fault.of(ServicePromises.CHECK_REJECTED, ALL, (cluster, all) -> cluster.rejectWriteCheck()),
+                Fault.of(ServicePromises.CLIENTS_LOCKED_OUT, ALL, (cluster, all) -> cluster.lockOutClients())));
         COMMON.forEach(kind -> faults.add(CommonFaults.named(kind)));
         faults.add(Fault.of("overload", ALL, CommonFaults.each(Matrix::overload)));
         return faults.stream()

@@ -67,6 +67,8 @@ public final class Scenarios {
             case ServicePromises.CREDENTIALS_REVOKED ->
                 Set.of("credentials-rejected", "client-certificate-required", "certificate-untrusted");
             case ServicePromises.MONITORING_BLOCKED -> Set.of("monitoring-port-closed", "watcher-cut-off");
+            case ServicePromises.CHECK_REJECTED -> Set.of("client-check-failing");
+            case ServicePromises.CLIENTS_LOCKED_OUT -> Set.of("client-check-failing", "client-requests-failing");
             case "overload" -> Set.of(Scorer.NO_INCIDENT, "client-overload");
             default -> throw new IllegalArgumentException("no accepted causes for " + kind);
         };

@@ -1,8 +1,6 @@
 package io.quorumwatch.lab;
 
-import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.lab.score.Observed;
 import io.quorumwatch.lab.score.Replayed;
 import io.quorumwatch.lab.score.Score;
@@ -12,15 +10,11 @@ import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Undo;
 import io.quorumwatch.replay.RecordingFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 /** Stores and scores the directories of trials. */
 final class TrialFiles {
@@ -50,27 +44,13 @@ final class TrialFiles {
         try {
             Path copy = Files.createTempDirectory("trial");
             try (Undo unused = () -> Commands.run("rm -r '%s'", copy)) {
-                for (String file : List.of(Truth.FILE, Observed.FILE, "recording.json")) {
+                for (String file : List.of(Truth.FILE, Observed.FILE, "recording.json", RecordingFiles.PAGES)) {
                     Files.copy(trial.resolve(file), copy.resolve(file));
                 }
                 Files.writeString(
                         copy.resolve(RecordingFiles.CONFIG),
                         Files.readString(trial.resolve(RecordingFiles.CONFIG))
                                 .replaceAll("(?m)^ +write-check: .*\n", ""));
-                try (InputStream in = new GZIPInputStream(Files.newInputStream(trial.resolve(RecordingFiles.PAGES)));
-                        MappingIterator<ObjectNode> scrapes =
-                                JSON.readerFor(ObjectNode.class).readValues(in);
-                        OutputStream out =
-                                new GZIPOutputStream(Files.newOutputStream(copy.resolve(RecordingFiles.PAGES)))) {
-                    while (scrapes.hasNextValue()) {
-                        ObjectNode scrape = scrapes.nextValue();
-                        if (scrape.get("checks") instanceof ObjectNode checks) {
-                            checks.remove("write");
-                        }
-                        out.write(JSON.writeValueAsBytes(scrape));
-                        out.write('\n');
-                    }
-                }
                 return score(copy, system, true);
             }
         } catch (IOException e) {

@@ -2,12 +2,15 @@ package io.quorumwatch.lab.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.lab.Resizable;
+import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
 import io.quorumwatch.lab.testbed.PeerCertificates;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
+import io.quorumwatch.testing.process.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,6 +139,40 @@ final class EtcdMembers implements Resizable {
     @Override
     public List<String> settings() {
         return testbed.isSecure() ? List.of(certificates().agentSetting()) : List.of();
+    }
+
+    /** The check has a certificate of its own. */
+    @Override
+    public String writeCheck() {
+        return "{" + certificates().checkSetting() + "}";
+    }
+
+    @Override
+    public Undo rejectWriteCheck() {
+        return certificates().distrustCheck();
+    }
+
+    /** With authentication on, the JSON gateway rejects every certificate that has a common name. */
+    @Override
+    public Undo lockOutClients() {
+        Stream.of(
+                        "user add root --no-password",
+                        "role add root",
+                        "user grant-role root root",
+                        "user add client --no-password",
+                        "user grant-role client root",
+                        "auth enable")
+                .forEach(this::etcdctl);
+        return () -> etcdctl("auth disable");
+    }
+
+    private void etcdctl(String arguments) {
+        Commands.run(
+                "cd %s; '%s' --endpoints %s --cacert ca.crt --cert client.crt --key client.key %s",
+                testbed.files(),
+                Programs.find("etcdctl").orElseThrow(),
+                clientUrl(testbed.hosts().get(0)),
+                arguments);
     }
 
     @Override

@@ -27,8 +27,9 @@ public final class Consul implements SystemUnderTest {
     private static final int RPC_PORT = 8300;
 
     private static final String MANAGEMENT_TOKEN = "00000000-0000-4000-8000-000000000001";
-    private static final String POLICY = "agent_prefix \"\" { policy = \"read\" }\noperator = \"read\""
-            + "\nkey \"quorumwatch/check\" { policy = \"write\" }";
+    private static final String CLIENT_TOKEN = "00000000-0000-4000-8000-000000000002";
+    private static final String POLICY = "agent_prefix \"\" { policy = \"read\" }\noperator = \"read\"";
+    private static final String WRITE_CHECK = "\nkey \"quorumwatch/check\" { policy = \"write\" }";
 
     private final Path program;
 
@@ -141,9 +142,35 @@ public final class Consul implements SystemUnderTest {
 
         @Override
         public void initialize() {
-            Host first = testbed.hosts().get(0);
-            require(first, "PUT /v1/acl/policy", JsonObject.of("Name", "quorumwatch", "Rules", POLICY));
+            allowWriteCheck(true);
             issueToken();
+            allowClient(true);
+            require(
+                    testbed.hosts().get(0),
+                    "PUT /v1/acl/token",
+                    JsonObject.of("SecretID", CLIENT_TOKEN, "Policies", List.of(JsonObject.of("Name", "lab"))));
+        }
+
+        @Override
+        public void allowWriteCheck(boolean allowed) {
+            putPolicy("quorumwatch", POLICY + (allowed ? WRITE_CHECK : ""));
+        }
+
+        @Override
+        public void allowClient(boolean allowed) {
+            putPolicy("lab", "key \"lab\" { policy = \"%s\" }".formatted(allowed ? "write" : "deny"));
+        }
+
+        private void putPolicy(String name, String rules) {
+            Host first = testbed.hosts().get(0);
+            String id = Http.retry("the policies are listed", () -> send(first, "GET /v1/acl/policies", ""))
+                    .json()
+                    .valueStream()
+                    .filter(policy -> policy.path("Name").asText().equals(name))
+                    .map(policy -> "/" + policy.path("ID").asText())
+                    .findFirst()
+                    .orElse("");
+            require(first, "PUT /v1/acl/policy" + id, JsonObject.of("Name", name, "Rules", rules));
         }
 
         private void issueToken() {
@@ -171,7 +198,8 @@ public final class Consul implements SystemUnderTest {
 
         @Override
         public boolean write(Host member, int bytes) {
-            return send(member, "PUT /v1/kv/lab", "x".repeat(bytes)).ok();
+            return Http.send(member, HTTP_PORT, "PUT /v1/kv/lab", "x".repeat(bytes), "X-Consul-Token: " + CLIENT_TOKEN)
+                    .ok();
         }
 
         @Override

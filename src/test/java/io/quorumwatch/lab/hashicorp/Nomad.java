@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /** Nomad servers with ACLs and without clients. The agent has only the policy that the manual asks for. */
@@ -29,8 +30,9 @@ public final class Nomad implements SystemUnderTest {
     private static final int RPC_PORT = 4647;
 
     private static final String MANAGEMENT_TOKEN = "00000000-0000-4000-8000-000000000001";
-    private static final String POLICY = "agent { policy = \"read\" }\noperator { policy = \"read\" }"
-            + "\nnamespace \"default\" { variables { path \"quorumwatch/check\" { capabilities = [\"destroy\"] } } }";
+    private static final String POLICY = "agent { policy = \"read\" }\noperator { policy = \"read\" }";
+    private static final String WRITE_CHECK =
+            "\nnamespace \"default\" { variables { path \"quorumwatch/check\" { capabilities = [\"destroy\"] } } }";
 
     private final Path program;
 
@@ -62,7 +64,7 @@ public final class Nomad implements SystemUnderTest {
 
     @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
-        return new Servers(program, testbed);
+        return new Servers(program, testbed, new AtomicReference<>(MANAGEMENT_TOKEN));
     }
 
     @Override
@@ -84,7 +86,8 @@ public final class Nomad implements SystemUnderTest {
         return Http.send(member, HTTP_PORT, request, body, "X-Nomad-Token: " + MANAGEMENT_TOKEN);
     }
 
-    private record Servers(Path program, Testbed testbed) implements Secured, Resizable {
+    private record Servers(Path program, Testbed testbed, AtomicReference<String> clientToken)
+            implements Secured, Resizable {
 
         @Override
         public void start(Host member) {
@@ -137,15 +140,33 @@ public final class Nomad implements SystemUnderTest {
         public void initialize() {
             Host first = testbed.hosts().get(0);
             require(first, "POST /v1/acl/bootstrap", JsonObject.of("BootstrapSecret", MANAGEMENT_TOKEN));
-            require(first, "POST /v1/acl/policy/quorumwatch", JsonObject.of("Name", "quorumwatch", "Rules", POLICY));
-            issueToken();
+            allowWriteCheck(true);
+            saveToken(issueToken("quorumwatch"));
+            allowClient(true);
+            clientToken.set(issueToken("lab"));
         }
 
-        private void issueToken() {
-            Host first = testbed.hosts().get(0);
-            Http.Response token = require(
-                    first, "POST /v1/acl/token", JsonObject.of("Type", "client", "Policies", List.of("quorumwatch")));
-            saveToken(token.json().path("SecretID").asText());
+        @Override
+        public void allowWriteCheck(boolean allowed) {
+            putPolicy("quorumwatch", POLICY + (allowed ? WRITE_CHECK : ""));
+        }
+
+        @Override
+        public void allowClient(boolean allowed) {
+            String rules = "namespace \"default\" { variables { path \"lab\" { capabilities = [\"%s\"] } } }";
+            putPolicy("lab", rules.formatted(allowed ? "write" : "deny"));
+        }
+
+        private void putPolicy(String name, String rules) {
+            require(testbed.hosts().get(0), "POST /v1/acl/policy/" + name, JsonObject.of("Name", name, "Rules", rules));
+        }
+
+        private String issueToken(String policy) {
+            JsonObject request = JsonObject.of("Type", "client", "Policies", List.of(policy));
+            return require(testbed.hosts().get(0), "POST /v1/acl/token", request)
+                    .json()
+                    .path("SecretID")
+                    .asText();
         }
 
         @Override
@@ -159,14 +180,15 @@ public final class Nomad implements SystemUnderTest {
                     .path("AccessorID")
                     .asText();
             require(first, "DELETE /v1/acl/token/" + accessor, new JsonObject());
-            return this::issueToken;
+            return () -> saveToken(issueToken("quorumwatch"));
         }
 
         /** Nomad skips the Raft log if a variable keeps its value. */
         @Override
         public boolean write(Host member, int bytes) {
             String body = "{\"Items\":{\"value\":\"%s%d\"}}".formatted("x".repeat(bytes), System.nanoTime());
-            return send(member, "PUT /v1/var/lab", body).ok();
+            return Http.send(member, HTTP_PORT, "PUT /v1/var/lab", body, "X-Nomad-Token: " + clientToken.get())
+                    .ok();
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.quorumwatch.lab.hashicorp;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Undo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,6 +47,24 @@ interface Secured extends Cluster {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Replaces the rules of the agent's policy with those of the manual, with or without the one for the write check. */
+    void allowWriteCheck(boolean allowed);
+
+    /** Replaces the rules of the policy with which the lab's client writes. */
+    void allowClient(boolean allowed);
+
+    @Override
+    default Undo rejectWriteCheck() {
+        allowWriteCheck(false);
+        return () -> allowWriteCheck(true);
+    }
+
+    @Override
+    default Undo lockOutClients() {
+        allowClient(false);
+        return Undo.all(List.of(rejectWriteCheck(), () -> allowClient(true)));
     }
 
     @Override

@@ -20,8 +20,9 @@ final class VaultNodes implements Secured {
 
     private static final int API_PORT = 8200;
     private static final int CLUSTER_PORT = 8201;
-    private static final String POLICY = "path \"sys/storage/raft/configuration\" { capabilities = [\"read\"] }"
-            + "\npath \"cubbyhole/quorumwatch\" { capabilities = [\"create\", \"update\"] }";
+    private static final String POLICY = "path \"sys/storage/raft/configuration\" { capabilities = [\"read\"] }";
+    private static final String WRITE_CHECK =
+            "\npath \"cubbyhole/quorumwatch\" { capabilities = [\"create\", \"update\"] }";
     private static final Duration SETUP = Duration.ofSeconds(90);
 
     private final Path program;
@@ -31,6 +32,7 @@ final class VaultNodes implements Secured {
     private final Set<Host> toUnseal = ConcurrentHashMap.newKeySet();
     private Undo unsealing = Undo.NOTHING;
     private volatile String token = "";
+    private volatile String clientToken = "";
 
     VaultNodes(Path program, Testbed testbed, boolean audits, boolean agentHasToken) {
         this.program = program;
@@ -117,15 +119,11 @@ final class VaultNodes implements Secured {
                         .path("sealed")
                         .asBoolean(true)));
         require(first, "POST /v1/sys/mounts/lab", "{\"type\":\"kv\"}");
+        allowClient(true);
+        clientToken = issueToken("lab");
         if (agentHasToken) {
-            require(
-                    first,
-                    "PUT /v1/sys/policies/acl/quorumwatch",
-                    JsonObject.of("policy", POLICY).encode());
-            String request = "{\"policies\":[\"quorumwatch\"],\"no_default_policy\":true}";
-            Http.Response created =
-                    Http.retry("Vault creates a token", () -> send(first, "POST /v1/auth/token/create", request));
-            saveToken(created.json().at("/auth/client_token").asText());
+            allowWriteCheck(true);
+            saveToken(issueToken("quorumwatch"));
         }
         if (audits) {
             testbed.hosts()
@@ -145,8 +143,39 @@ final class VaultNodes implements Secured {
 
     @Override
     public boolean write(Host member, int bytes) {
-        return send(member, "PUT /v1/lab/key", "{\"value\":\"" + "x".repeat(bytes) + "\"}")
+        String body = "{\"value\":\"" + "x".repeat(bytes) + "\"}";
+        return Http.send(member, API_PORT, "PUT /v1/lab/key", body, "X-Vault-Token: " + clientToken)
                 .ok();
+    }
+
+    @Override
+    public void allowWriteCheck(boolean allowed) {
+        putPolicy("quorumwatch", POLICY + (allowed ? WRITE_CHECK : ""));
+    }
+
+    @Override
+    public void allowClient(boolean allowed) {
+        putPolicy(
+                "lab",
+                "path \"lab/*\" { capabilities = [%s] }".formatted(allowed ? "\"create\", \"update\"" : "\"deny\""));
+    }
+
+    private void putPolicy(String name, String rules) {
+        require(
+                testbed.hosts().get(0),
+                "PUT /v1/sys/policies/acl/" + name,
+                JsonObject.of("policy", rules).encode());
+    }
+
+    private String issueToken(String policy) {
+        String request = JsonObject.of("policies", List.of(policy), "no_default_policy", true)
+                .encode();
+        return Http.retry(
+                        "Vault creates a token",
+                        () -> send(testbed.hosts().get(0), "POST /v1/auth/token/create", request))
+                .json()
+                .at("/auth/client_token")
+                .asText();
     }
 
     @Override

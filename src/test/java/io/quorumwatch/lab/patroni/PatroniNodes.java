@@ -175,6 +175,21 @@ final class PatroniNodes implements Cluster {
     }
 
     @Override
+    public Undo rejectWriteCheck() {
+        Commands.run("printf rotated >%s/password", testbed.files());
+        return () -> Commands.run("printf lab >%s/password", testbed.files());
+    }
+
+    /** Only Patroni's own connections and replication stay allowed. */
+    @Override
+    public Undo lockOutClients() {
+        testbed.hosts()
+                .forEach(host -> reload(
+                        host, "host all all %s/32 trust\nhost replication all all trust\n".formatted(host.address())));
+        return () -> testbed.hosts().forEach(host -> reload(host, TRUST_ALL));
+    }
+
+    @Override
     public void reloadCertificates(Host member) {
         Commands.run("kill -HUP %d", member.pid());
     }
@@ -283,17 +298,17 @@ final class PatroniNodes implements Cluster {
     /** Makes the primary refuse the replica, as a wrong pg_hba.conf does. */
     Undo rejectReplication(Host replica) {
         Host primary = leader().orElseThrow();
-        allow(primary, "host replication all " + replica.address() + "/32 reject\n" + TRUST_ALL);
+        reload(primary, "host replication all " + replica.address() + "/32 reject\n" + TRUST_ALL);
         execute(
                 primary,
                 "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE application_name = '" + replica.name()
                         + "'");
-        return () -> allow(primary, TRUST_ALL);
+        return () -> reload(primary, TRUST_ALL);
     }
 
-    private void allow(Host primary, String rules) {
-        Path unused = primary.write("data/pg_hba.conf", rules);
-        execute(primary, "SELECT pg_reload_conf()");
+    private static void reload(Host member, String rules) {
+        Path unused = member.write("data/pg_hba.conf", rules);
+        Commands.run("kill -HUP $(head -n 1 %s/data/postmaster.pid)", member.disk());
     }
 
     private void execute(Host host, String sql) {

@@ -113,8 +113,9 @@ public final class Scorer {
                     ? client.serves(from, until)
                     : client.servesDespiteElection(from, until, electionMillis);
             boolean eitherIsRight = serves
-                    && from <= truth.repairedAt()
-                    && (ServicePromises.blindsAgent(truth) || (check == Check.HEALTH && risksSplitBrain()));
+                    ? from <= truth.repairedAt()
+                            && (ServicePromises.blindsAgent(truth) || (check == Check.HEALTH && risksSplitBrain()))
+                    : ServicePromises.locksOutClients(truth);
             if (!eitherIsRight && (serves || client.fails(from, until))) {
                 scored++;
                 Status status = statusAt(statuses, at);

@@ -17,6 +17,8 @@ public final class ServicePromises {
 
     public static final String CREDENTIALS_REVOKED = "credentials-revoked";
     public static final String MONITORING_BLOCKED = "monitoring-blocked";
+    public static final String CHECK_REJECTED = "check-rejected";
+    public static final String CLIENTS_LOCKED_OUT = "clients-locked-out";
 
     /** How long beyond the election time a total outage may keep status 200. */
     public static final Duration DETECTION = Duration.ofSeconds(30);
@@ -42,6 +44,11 @@ public final class ServicePromises {
                         List.of(CREDENTIALS_REVOKED, MONITORING_BLOCKED).contains(fault.kind()));
     }
 
+    /** The agent cannot tell this fault from one of its own credentials. It must notify, but may keep status 200. */
+    static boolean locksOutClients(Truth truth) {
+        return truth.faults().stream().anyMatch(fault -> fault.kind().equals(CLIENTS_LOCKED_OUT));
+    }
+
     static List<Miss> misses(Truth truth, Observed observed, Duration election) {
         ServicePromises promises = new ServicePromises(truth, observed);
         promises.checkOutages(election.plus(DETECTION).toMillis());
@@ -56,7 +63,9 @@ public final class ServicePromises {
         count(
                 Check.HIDDEN_OUTAGE,
                 "200 while all writes fail",
-                down.and(at -> Scorer.statusAt(observed.health(), at).code() == 200));
+                down.and(at -> Scorer.statusAt(observed.health(), at).code() == 200)
+                        .and(at ->
+                                !locksOutClients(truth) || observed.openAt(at).isEmpty()));
         count(Check.FALSE_OUTAGE, "\"is not serving\" while writes succeed", up.and(at -> says("not-serving", at)));
         count(Check.WRONG_IMPACT, "\"is serving\" while all writes fail", down.and(at -> says("serving", at)));
     }

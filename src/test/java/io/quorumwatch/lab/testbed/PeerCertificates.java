@@ -20,6 +20,7 @@ public final class PeerCertificates {
     private static final String NEW_KEY = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes";
 
     private static final String AGENT = "agent";
+    private static final String CHECK = "check";
     private static final String CLIENT = "client";
     private static final char[] PASSWORD = "lab".toCharArray();
 
@@ -36,7 +37,7 @@ public final class PeerCertificates {
             request(host.name());
             renew(host);
         }
-        for (String client : List.of(AGENT, CLIENT)) {
+        for (String client : List.of(AGENT, CHECK, CLIENT)) {
             request(client);
             issue(client, Testbed.CLIENT_ADDRESS, 365);
         }
@@ -45,7 +46,17 @@ public final class PeerCertificates {
 
     /** The {@code tls} key of the cluster in the agent's configuration. */
     public String agentSetting() {
-        return "tls: {ca-file: %1$s/ca.crt, cert-file: %1$s/agent.crt, key-file: %1$s/agent.key}".formatted(directory);
+        return setting(AGENT);
+    }
+
+    /** A {@code tls} key for {@code write-check} alone. */
+    public String checkSetting() {
+        return setting(CHECK);
+    }
+
+    private String setting(String name) {
+        return "tls: {ca-file: %1$s/ca.crt, cert-file: %1$s/%2$s.crt, key-file: %1$s/%2$s.key}"
+                .formatted(directory, name);
     }
 
     /** Trusts only this authority, and presents a certificate with the common name {@code client}. */
@@ -55,10 +66,18 @@ public final class PeerCertificates {
 
     /** Replaces the agent's certificate with one that claims to be from the authority, but has another signature. */
     public Undo distrustAgent() {
+        return distrust(AGENT);
+    }
+
+    public Undo distrustCheck() {
+        return distrust(CHECK);
+    }
+
+    private Undo distrust(String name) {
         Commands.run(
-                "cd %s; openssl req -x509 -key agent.key -subj /CN=lab -days 365 -out agent.new; mv agent.new agent.crt",
-                directory);
-        return () -> issue(AGENT, Testbed.CLIENT_ADDRESS, 365);
+                "cd %s; openssl req -x509 -key %2$s.key -subj /CN=lab -days 365 -out %2$s.new; mv %2$s.new %2$s.crt",
+                directory, name);
+        return () -> issue(name, Testbed.CLIENT_ADDRESS, 365);
     }
 
     private SSLContext loadClient() {

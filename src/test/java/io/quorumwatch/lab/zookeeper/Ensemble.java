@@ -113,6 +113,21 @@ final class Ensemble implements Cluster {
         return "{basic-auth: {username: quorumwatch, password-file: %s}}".formatted(password);
     }
 
+    @Override
+    public Undo rejectWriteCheck() {
+        String write = "printf %s >%s/digest-password";
+        Commands.run(write, "rotated", testbed.files());
+        return () -> Commands.run(write, "laboratory", testbed.files());
+    }
+
+    /** The lab's ZooKeeper client has the agent's address. */
+    @Override
+    public Undo lockOutClients() {
+        return Undo.all(testbed.hosts().stream()
+                .map(host -> testbed.blockAgent(host, CLIENT_PORT))
+                .toList());
+    }
+
     /** ZooKeeper has no command that transfers leadership, but a leader hands over when a reconfiguration changes its quorum port. */
     Undo moveQuorumPort(Host leader) {
         String server = "server.%d=%s:%d:%d;%d"
