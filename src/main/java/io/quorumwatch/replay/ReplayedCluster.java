@@ -1,5 +1,6 @@
 package io.quorumwatch.replay;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -101,6 +102,10 @@ final class ReplayedCluster {
         if (member == null) {
             return null;
         }
+        List<ClientCheck> checks = look.checks().stream()
+                .filter(check -> check.kind() != ClientCheck.Kind.WRITE
+                        || cluster.options().writeCheck() != null)
+                .toList();
         boolean isAnswered = look.status() != 0;
         ScrapeFailure failure = isAnswered ? reader.format().refusal(look.status()) : look.failure();
         if (failure != null) {
@@ -119,7 +124,7 @@ final class ReplayedCluster {
                             Page.EMPTY,
                             look.extra(),
                             null)
-                    .withChecks(look.checks()));
+                    .withChecks(checks));
         }
         PageResult page = parse(member.name(), look.body());
         boolean isAnothers = PageFormat.isAnothers(look.status(), page.failure());
@@ -135,7 +140,7 @@ final class ReplayedCluster {
                         null,
                         look.probe(),
                         look.responses())
-                .withChecks(look.checks()));
+                .withChecks(checks));
         return reading.signals().isFalse(Signal.IN_GROUP) && hides(look.body()) ? withoutGroup(reading) : reading;
     }
 
