@@ -6,6 +6,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.health.HealthPolicy;
+import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Service;
@@ -36,7 +37,21 @@ final class ImpactRule {
                 members.put(member.name(), serving.label());
             }
         }
-        return new Impact(service(state.plan(), state.service(now), readiness), members);
+        Impact.Service service = service(state.plan(), state.service(now), readiness);
+        return new Impact(
+                service == Impact.Service.SERVING && mayLockOutClients(state) ? Impact.Service.UNKNOWN : service,
+                members);
+    }
+
+    /** Whether a check that used to pass is denied, and passes through no other member. */
+    private static boolean mayLockOutClients(ClusterState state) {
+        return state.members().stream()
+                .flatMap(member -> member.checkFailures().stream())
+                .filter(failure -> failure.meaning() == CheckFailure.Meaning.LOCKED_OUT && failure.isRepeated())
+                .anyMatch(failure -> state.members().stream()
+                        .flatMap(member -> member.checks().stream())
+                        .noneMatch(check -> check.passed()
+                                && check.kind() == failure.check().kind()));
     }
 
     private static Impact.Service service(WatchPlan plan, Service service, Readiness readiness) {

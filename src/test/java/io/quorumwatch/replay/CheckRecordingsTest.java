@@ -4,10 +4,17 @@ import static io.quorumwatch.bus.HealthStatus.NOT_READY;
 import static io.quorumwatch.replay.Replayed.END;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.TestClusters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What failing client checks mean in recordings of real servers. They predate typed faults, so no error is recognized. */
 @Tag("simulation")
@@ -21,6 +28,7 @@ class CheckRecordingsTest {
         assertThat(run.healthBetween(1, END)).doesNotContain(NOT_READY);
         assertThat(incident.severity()).isEqualTo(Severity.WARNING);
         assertThat(incident.firstCause().next()).contains("no pg_hba.conf entry", "Clients may be affected too");
+        assertThat(incident.impact().service()).isEqualTo(Impact.Service.UNKNOWN);
         assertThat(run.adviceAt(70, "pg-1").safe()).isTrue();
     }
 
@@ -44,6 +52,18 @@ class CheckRecordingsTest {
         assertThat(incident.firstCause().next())
                 .contains("read-only transaction")
                 .doesNotContain("disk");
+    }
+
+    @Test
+    void aConfigurationWithoutTheWriteCheckIgnoresItsRecordedResults(@TempDir Path directory) throws IOException {
+        Path recording = Path.of("src/test/resources/findings/patroni/read-only");
+        Path config = Files.writeString(
+                directory.resolve(RecordingFiles.CONFIG),
+                Files.readString(recording.resolve(RecordingFiles.CONFIG)).replaceAll("(?m)^ +write-check: .*\n", ""));
+
+        assertThat(Replayed.of(recording, new Replay(TestClusters.load(config), Profiles.load(), Replay.Sight.PAGES))
+                        .incidents())
+                .isEmpty();
     }
 
     @Test
