@@ -64,7 +64,7 @@ class ArchitectureTest {
     void configurationTimeAndTheDiskStandBelowEverything() {
         onlyKnows("config");
         onlyKnows("disk");
-        onlyKnows("client", "config");
+        onlyKnows("client", "bus", "config");
         onlyKnows("time", "bus");
         onlyKnows("catalogue", "bus", "config");
     }
@@ -139,7 +139,14 @@ class ArchitectureTest {
     void noTypeJoinsTheApiByAccident() throws IOException {
         Set<String> supported = Set.of("AgentOptions", "ClientCheck");
         Set<String> internal = Set.of(
-                "AllowedHosts", "GuardConfig", "KubernetesConfig", "LoopMonitor", "MemberLists", "PeerUrls", "Pod");
+                "AllowedHosts",
+                "GuardConfig",
+                "KubernetesConfig",
+                "LoopMonitor",
+                "MemberLists",
+                "PeerUrls",
+                "Pod",
+                "TlsFault");
         try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {
             assertThat(CLASSES.stream()
                             .filter(type -> type.getPackageName()

@@ -78,6 +78,11 @@ public record ClientCheck(
             return outcome;
         }
 
+        /** Whether the check did not get as far as a request. */
+        public boolean isOfAddress() {
+            return this == REFUSED || this == FILTERED || this == UNREACHABLE || this == TLS;
+        }
+
         /** A refused connection may be a wrong port, and read-only may be a default of the agent's role. */
         public boolean affectsEveryClient() {
             return outcome == Outcome.FAILED && this != REFUSED && this != READ_ONLY;

@@ -48,6 +48,9 @@ public record MemberReading(
     /** The {@link #error} of a look whose time ran out before there was a connection. */
     public static final String NO_CONNECTION = "no connection";
 
+    /** Ends the error of a status with which servers answer plain HTTP on a TLS port. */
+    public static final String MAY_REQUIRE_HTTPS = "; the member may require https";
+
     private static final int FEW_ELECTIONS = 2;
     private static final int FEW_ENTRIES = 50;
 

@@ -2,6 +2,7 @@ package io.quorumwatch.client;
 
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.quorumwatch.bus.TlsFault;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
@@ -42,16 +43,16 @@ public final class TlsTrouble {
 
     private static @Nullable String known(Throwable cause) {
         if (cause instanceof CertificateExpiredException) {
-            return "its certificate has expired" + date(cause);
+            return TlsFault.EXPIRED.description() + date(cause);
         }
         if (cause instanceof CertificateNotYetValidException) {
-            return "its certificate is not valid yet" + date(cause);
+            return TlsFault.NOT_YET_VALID.description() + date(cause);
         }
         if (cause instanceof CertPathBuilderException) {
-            return "its certificate is not signed by a trusted authority";
+            return TlsFault.UNTRUSTED.description();
         }
         if (cause instanceof NotSslRecordException || says(cause, "Unsupported or unrecognized SSL message")) {
-            return "the server does not use TLS";
+            return TlsFault.NO_TLS.description();
         }
         if (cause instanceof SslHandshakeTimeoutException) {
             return "the handshake timed out";
@@ -60,7 +61,7 @@ public final class TlsTrouble {
             return "it closed the connection during the handshake";
         }
         if (cause instanceof CertificateException && says(cause, " matching ")) {
-            return "its certificate does not match the host name: " + bounded(cause.getMessage());
+            return TlsFault.WRONG_NAME.description() + ": " + bounded(cause.getMessage());
         }
         return cause instanceof SSLException ? alert(cause) : null;
     }
@@ -71,10 +72,8 @@ public final class TlsTrouble {
         if (!alert.find()) {
             return null;
         }
-        String said = "the server rejected the handshake: " + alert.group(1);
-        return ASKS_WHO_WE_ARE.contains(alert.group(1))
-                ? said + " (it requires a trusted client certificate; set cert-file)"
-                : said;
+        String said = TlsFault.REJECTED.description() + ": " + alert.group(1);
+        return ASKS_WHO_WE_ARE.contains(alert.group(1)) ? said + " " + TlsFault.CLIENT_CERTIFICATE.description() : said;
     }
 
     private static String date(Throwable cause) {

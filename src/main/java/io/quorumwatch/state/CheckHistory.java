@@ -1,7 +1,6 @@
 package io.quorumwatch.state;
 
 import io.quorumwatch.bus.ClientCheck;
-import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.state.CheckFailure.Others;
@@ -33,10 +32,6 @@ record CheckHistory(Set<Kind> passed, List<Instant> writes, List<CheckFailure> f
     private static final int SUSTAINED = 3;
 
     private static final Duration RECENT = Duration.ofSeconds(5);
-
-    /** These depend on the member's address, so a check that passes elsewhere says nothing about them. */
-    private static final Set<Fault> OF_ADDRESS =
-            EnumSet.of(Fault.REFUSED, Fault.FILTERED, Fault.UNREACHABLE, Fault.TLS);
 
     /** The history after a reading. The cluster and {@code previous}, the last successful reading, do not contain it yet. */
     CheckHistory with(MemberReading reading, @Nullable MemberReading previous, ClusterState cluster) {
@@ -79,9 +74,9 @@ record CheckHistory(Set<Kind> passed, List<Instant> writes, List<CheckFailure> f
                 && moves.get(SUSTAINED - 1).isAfter(now.minus(recent));
     }
 
-    /** Members share their settings, so a new leader's first write check is not taken for a set-up problem. */
+    /** Members share their settings, so a new leader's first write check is not taken for a set-up problem. Addresses differ. */
     private boolean hasPassed(ClientCheck check, ClusterState cluster) {
-        return OF_ADDRESS.contains(check.fault())
+        return check.fault() != null && check.fault().isOfAddress()
                 ? !passed.isEmpty()
                 : cluster.members().stream()
                         .anyMatch(member -> member.checkHistory().passed.contains(check.kind()));

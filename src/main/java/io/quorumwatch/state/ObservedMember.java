@@ -3,9 +3,9 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
-import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
@@ -185,8 +185,8 @@ public final class ObservedMember {
 
     /** The error of the latest scrape if the member's certificate is outside its validity period, so that every client rejects it. */
     public @Nullable String certificateError() {
-        String error = latest == null || latest.failure() != ScrapeFailure.TLS ? null : latest.error();
-        return error != null && error.matches("its certificate (has expired|is not valid yet).*") ? error : null;
+        TlsFault fault = latest == null ? null : TlsFault.of(latest.failure(), latest.error());
+        return latest != null && fault != null && fault.affectsEveryClient() ? latest.error() : null;
     }
 
     /** The member's id in the watched system, if known. */

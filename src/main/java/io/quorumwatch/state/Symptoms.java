@@ -5,6 +5,7 @@ import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.Topology;
@@ -15,7 +16,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What the latest scrapes show about one member's service, before any of it has lasted long enough to count. */
@@ -27,10 +27,6 @@ final class Symptoms {
 
     /** A failed scrape triggers a client check. Until its result is due, the previous one holds. */
     private static final Duration RECHECK = Duration.ofSeconds(2);
-
-    /** TLS errors that the agent's own settings can cause, while other clients connect. */
-    private static final Pattern DISTRUST = Pattern.compile(
-            "not signed by a trusted authority|does not match the host name|rejected the handshake|does not use TLS");
 
     private final ClusterState cluster;
     private final WatchPlan plan;
@@ -168,11 +164,8 @@ final class Symptoms {
     /** Whether new connections fail only because the agent and the member do not trust each other. */
     boolean isLockedOut() {
         MemberStatus.Connection probe = member.status().connection();
-        return probe != null
-                && probe.failure() == ScrapeFailure.TLS
-                && probe.error() != null
-                && DISTRUST.matcher(probe.error()).find()
-                && !reportsFailure();
+        TlsFault fault = probe == null ? null : TlsFault.of(probe.failure(), probe.error());
+        return fault != null && !fault.affectsEveryClient() && !reportsFailure();
     }
 
     /** The first client check that shows that clients fail. */

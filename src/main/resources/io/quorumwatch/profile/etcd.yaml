@@ -26,7 +26,7 @@ checks:
     body: '{"failure": [{"request_put": {"key": "cXVvcnVtd2F0Y2gvd3JpdGUtY2hlY2s="}}]}'
     expect: succeeded
     failed: [too many requests, no leader, request timed out, context deadline exceeded, corrupt cluster]
-    denied: [authentication failed, user name is empty]
+    denied: [authentication failed, user name is empty, authentication handshake failed]
     skipped: [not supported for learner]
     hint: it needs a client URL and write permission on the key quorumwatch/write-check
 

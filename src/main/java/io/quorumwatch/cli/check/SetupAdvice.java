@@ -1,6 +1,7 @@
 package io.quorumwatch.cli.check;
 
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.definition.JsonSource;
@@ -59,8 +60,7 @@ final class SetupAdvice {
     }
 
     static boolean isNameMismatch(Look failed) {
-        return failed.failure() == ScrapeFailure.TLS
-                && String.valueOf(failed.error()).contains("does not match the host name");
+        return TlsFault.of(failed.failure(), failed.error()) == TlsFault.WRONG_NAME;
     }
 
     /** The error of a failed scrape, followed by the server's explanation if it gave one. */

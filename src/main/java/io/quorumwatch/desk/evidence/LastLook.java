@@ -2,6 +2,7 @@ package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.TlsFault;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -68,13 +69,13 @@ public final class LastLook {
 
     /** Whether the server ended the TLS handshake because it got no client certificate that it trusts. */
     public boolean asksForClientCertificate() {
-        return String.valueOf(error()).contains("requires a trusted client certificate");
+        return TlsFault.of(failure(), error()) == TlsFault.CLIENT_CERTIFICATE;
     }
 
     /** Whether the server reacted as one does to HTTP on a TLS port, or to TLS on an HTTP port. */
     public boolean suggestsOtherScheme() {
-        String error = String.valueOf(error());
-        return error.endsWith("may require https") || error.endsWith("does not use TLS");
+        return String.valueOf(error()).endsWith(MemberReading.MAY_REQUIRE_HTTPS)
+                || TlsFault.of(failure(), error()) == TlsFault.NO_TLS;
     }
 
     /** Whether nothing came from the host, not even a refusal. */

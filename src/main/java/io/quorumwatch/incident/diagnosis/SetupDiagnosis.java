@@ -3,6 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
@@ -23,12 +24,11 @@ import org.jspecify.annotations.Nullable;
 /** Mistakes in the agent's own configuration: no members, or the wrong profile, address, scheme, path or credentials. */
 final class SetupDiagnosis implements Diagnosis {
 
-    /** The remedy for each of the handshake errors that {@code TlsTrouble} recognises. */
-    private static final Map<String, String> TLS_ERRORS = Map.of(
-            "requires a trusted client certificate", Cause.CLIENT_CERTIFICATE_REQUIRED,
-            "not signed by a trusted authority", "certificate-untrusted",
-            "does not match the host name", "certificate-untrusted.name",
-            "its certificate has expired", "certificate-expired");
+    private static final Map<TlsFault, String> TLS_STEPS = Map.of(
+            TlsFault.CLIENT_CERTIFICATE, Cause.CLIENT_CERTIFICATE_REQUIRED,
+            TlsFault.UNTRUSTED, "certificate-untrusted",
+            TlsFault.WRONG_NAME, "certificate-untrusted.name",
+            TlsFault.EXPIRED, "certificate-expired");
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
@@ -96,12 +96,11 @@ final class SetupDiagnosis implements Diagnosis {
                     proven(Cause.CREDENTIALS_REJECTED, failure, Step.of(Cause.CREDENTIALS_REJECTED, member)));
         }
         String tls = ProcessFacts.tlsError(member);
-        for (Map.Entry<String, String> known : TLS_ERRORS.entrySet()) {
-            if (tls.contains(known.getKey())) {
-                String evidence = "new connections to " + member.name() + " fail: " + tls;
-                return Optional.of(
-                        proven(known.getValue().split("\\.", 2)[0], evidence, Step.of(known.getValue(), member)));
-            }
+        TlsFault fault = TlsFault.of(ScrapeFailure.TLS, tls);
+        String step = fault == null ? null : TLS_STEPS.get(fault);
+        if (step != null) {
+            String evidence = "new connections to " + member.name() + " fail: " + tls;
+            return Optional.of(proven(step.split("\\.", 2)[0], evidence, Step.of(step, member)));
         }
         // A URL that has worked before is not mistyped.
         if (member.page() != null) {

@@ -1,7 +1,6 @@
 package io.quorumwatch.source.check;
 
 import io.quorumwatch.bus.ClientCheck;
-import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
@@ -54,6 +53,7 @@ public final class Checker {
     private Signals signals = Signals.NONE;
     private @Nullable List<Boolean> situation;
     private @Nullable ClientCheck latest;
+    private boolean hasPassed;
     private Duration deniedDelay = DENIED_DELAY;
 
     /** {@code onResult} is called after each run with whether the result is a failure or differs from the previous one. */
@@ -152,10 +152,10 @@ public final class Checker {
         if (result.error() == null) {
             return null;
         }
-        // A hint is about permissions, except that of a check which only tests another port.
-        boolean network = result.fault() == Fault.UNREACHABLE || result.fault() == Fault.TLS;
-        boolean hinted = result.outcome() == Outcome.DENIED
-                && (!network || (write == null && !spec.ports().isEmpty()));
+        // A hint names what to set up: permissions, or the port of a check that has its own.
+        boolean network = result.fault() != null && result.fault().isOfAddress();
+        boolean hinted =
+                !hasPassed && (network ? write == null && !spec.ports().isEmpty() : result.outcome() == Outcome.DENIED);
         String error = ErrorBody.shorten(result.error().replaceAll("[\\p{C}\\s]+", " "));
         return hinted && spec.hint() != null ? error + "; " + spec.hint() : error;
     }
@@ -166,6 +166,7 @@ public final class Checker {
         Outcome outcome = result == null ? null : result.outcome();
         boolean failed = result != null && result.failed();
         latest = result;
+        hasPassed |= outcome == Outcome.PASSED;
         onResult.accept(failed || outcome != before);
         if (outcome != Outcome.DENIED) {
             deniedDelay = outcome == Outcome.PASSED ? Runner.RETRY_DELAY : deniedDelay;

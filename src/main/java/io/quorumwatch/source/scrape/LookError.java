@@ -52,8 +52,7 @@ record LookError(ScrapeFailure reason, @Nullable String text) {
         }
         // What servers in Go say to whoever does not speak TLS with them.
         return new LookError(
-                reason,
-                response.statusCode() == 400 && mayWantTls ? status + "; the member may require https" : status);
+                reason, response.statusCode() == 400 && mayWantTls ? status + MemberReading.MAY_REQUIRE_HTTPS : status);
     }
 
     /**

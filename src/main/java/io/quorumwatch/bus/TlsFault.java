@@ -1,0 +1,42 @@
+package io.quorumwatch.bus;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a TLS handshake failed. Readings and recordings carry it in their error text, so the descriptions are a stored format
+ * and must not change.
+ */
+public enum TlsFault {
+    EXPIRED("its certificate has expired"),
+    NOT_YET_VALID("its certificate is not valid yet"),
+    UNTRUSTED("its certificate is not signed by a trusted authority"),
+    WRONG_NAME("its certificate does not match the host name"),
+    NO_TLS("the server does not use TLS"),
+    REJECTED("the server rejected the handshake"),
+    /** A rejection, whose alert asks for a certificate. */
+    CLIENT_CERTIFICATE("(it requires a trusted client certificate; set cert-file)");
+
+    private final String description;
+
+    TlsFault(String description) {
+        this.description = description;
+    }
+
+    public String description() {
+        return description;
+    }
+
+    /** Null if the failure is not one of TLS, or is not recognized. */
+    public static @Nullable TlsFault of(@Nullable ScrapeFailure failure, @Nullable String error) {
+        TlsFault found = null;
+        for (TlsFault fault : values()) {
+            found = failure == ScrapeFailure.TLS && error != null && error.contains(fault.description) ? fault : found;
+        }
+        return found;
+    }
+
+    /** Otherwise the agent's own settings may be the cause, while other clients connect. */
+    public boolean affectsEveryClient() {
+        return this == EXPIRED || this == NOT_YET_VALID;
+    }
+}
