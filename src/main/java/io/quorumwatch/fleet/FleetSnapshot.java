@@ -32,7 +32,9 @@ record FleetSnapshot(FleetView view, List<ClusterStatus> clusters, long nanos, b
         }
         List<FleetView.Agent> agents = new ArrayList<>();
         live.forEach((name, status) -> {
+            // An earlier release does not send every key.
             Stream<String> keys = settings.keySet().stream()
+                    .filter(status.settings()::containsKey)
                     .filter(key ->
                             !Objects.equals(settings.get(key), status.settings().get(key)))
                     .sorted();

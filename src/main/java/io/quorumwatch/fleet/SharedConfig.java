@@ -5,6 +5,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.UserProfile;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -45,6 +47,8 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
                         String.valueOf(replicas),
                         "notify",
                         fingerprint(config.notification()),
+                        "clusters",
+                        digest(config.clusters().stream().flatMap(SharedConfig::laterSettings)),
                         "maintenance",
                         digest(config.maintenance().stream().map(SharedConfig::describe))),
                 clusters);
@@ -87,6 +91,27 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
                 options.notReadyOnPage(),
                 digest(options.labels().entrySet().stream()),
                 digest(options.agents().stream()))));
+    }
+
+    /** The settings that released agents leave out of a cluster's fingerprint, where they are set. A new setting belongs here. */
+    private static Stream<String> laterSettings(ClusterConfig cluster) {
+        ClusterOptions options = cluster.options();
+        DiscoverConfig discover = cluster.discover();
+        KubernetesConfig pods = discover == null ? null : discover.kubernetes();
+        return Stream.of(
+                        options.writeCheck() == null
+                                ? null
+                                : "write-check " + options.writeCheck().every(),
+                        options.reconnectEvery().equals(ClusterOptions.DEFAULTS.reconnectEvery())
+                                ? null
+                                : "reconnect-every " + options.reconnectEvery(),
+                        discover == null ? null : discover.dnsType() + " " + discover.ignoreRoleLabel(),
+                        discover == null || discover.memberList() == null
+                                ? null
+                                : new TreeSet<>(discover.memberList().patterns()),
+                        pods == null ? null : Arrays.asList(pods.port(), pods.host(), pods.scheme(), pods.path()))
+                .filter(Objects::nonNull)
+                .map(setting -> cluster.name() + " " + setting);
     }
 
     /** Ignores the order of the items. */

@@ -31,6 +31,7 @@ class FleetFingerprintTest {
                         .map(each -> Profiles.load().profile(each).plan(each))
                         .toList());
         Map<String, String> all = new TreeMap<>(shared.settings());
+        all.remove("clusters"); // The releases neither send nor compare it.
         shared.clusters().forEach((name, spec) -> all.put(name, spec.fingerprint()));
         return all.toString();
     }
