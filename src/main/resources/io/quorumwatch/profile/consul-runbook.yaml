@@ -6,9 +6,18 @@ symptoms:
   connectivity: {conditions: [autopilot-unhealthy]}
 
 remedies:
-  credentials-rejected: >-
-    Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent_prefix ""` and `operator`, and test it with
-    `quorumwatch check --live FILE`.
+  credentials-rejected:
+    - if: [detail.accepted_before=true]
+      step:
+        - &rejecting >-
+          {member} is running, but rejects the token that it accepted before, as a server does that has no leader or has lost its data.
+          Request /v1/status/leader from it and from its peers, which needs no token. If it names no leader or another one, keep clients
+          away from it and check its data directory, `retry_join` and gossip key.
+        - Otherwise check that the token in `bearer-token-file` is still valid, with `quorumwatch check --live FILE`.
+    - >-
+      Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent_prefix ""` and `operator`, and test it with
+      `quorumwatch check --live FILE`.
+  member-restarted.rejecting: *rejecting
   connections-failing:
     - if: [detail.failure=tls]
       step:

@@ -117,7 +117,11 @@ final class CauseHistory {
                 activeSince.putIfAbsent(candidate.id(), now);
             }
             if (!merged.containsKey(candidate.id())) {
-                add(candidate, past, merged, now);
+                // No earlier fault accounts for a member that is back with an error.
+                boolean own = isActive(candidate)
+                        && ProcessFacts.respondsWithError(
+                                file.member(candidate.id().subject()));
+                add(candidate, own ? List.of() : past, merged, now);
             }
         }
         return new ArrayList<>(merged.values());

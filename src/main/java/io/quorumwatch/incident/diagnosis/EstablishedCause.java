@@ -90,14 +90,17 @@ final class EstablishedCause {
     Candidate recall(@Nullable Hypothesis present, List<Verdict> firing, CaseFile file, Instant now) {
         MemberCase member = file.member(best.id().subject());
         boolean ended = present == null || present.isNotSo() || present.reach().ended();
-        boolean unreachable = member != null && member.looked() && !member.answers();
+        boolean erring = ProcessFacts.respondsWithError(member);
+        boolean unreachable = member != null && member.looked() && !member.answers() && !erring;
         List<String> cutOff = recoveredAt == null && best.reach().inNetwork() ? awaitingEntries(file) : List.of();
         if (recoveredAt == null && ended && !unreachable && cutOff.isEmpty()) {
             recoveredAt = now;
         }
         Instant horizon = recoveredAt == null ? Instant.MAX : recoveredAt.plus(MissingEdges.BONDS_AGAIN);
+        boolean outlasted = erring && recoveredAt != null && now.isAfter(recoveredAt.plus(ProcessFacts.JOINS_WITHIN));
         CauseGraph graph = new CauseGraph(file);
         List<Verdict> explained = firing.stream()
+                .filter(verdict -> !outlasted)
                 .filter(verdict ->
                         verdict.since().isBefore(horizon) && best.reach().covers(verdict.since()))
                 .filter(verdict -> graph.explains(best.id().cause(), best.id().subject(), verdict)

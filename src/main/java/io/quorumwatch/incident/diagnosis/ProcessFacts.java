@@ -8,6 +8,7 @@ import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** What several diagnoses of processes have in common. */
 public final class ProcessFacts {
@@ -32,6 +33,11 @@ public final class ProcessFacts {
     /** Whether it may have ended, as far as that shows without its peers. */
     static boolean mayBeGone(MemberCase member) {
         return member.look().mayBeAStandIn() || lostItsName(member);
+    }
+
+    /** Whether its own process responds, although not with anything usable. */
+    static boolean respondsWithError(@Nullable MemberCase member) {
+        return member != null && member.look().isUnusable() && !member.look().mayBeAStandIn();
     }
 
     /** Whether its name led to it before, and is not known any more. */

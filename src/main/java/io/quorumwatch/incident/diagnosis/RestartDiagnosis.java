@@ -50,7 +50,7 @@ final class RestartDiagnosis implements Diagnosis {
                 List.of(fact),
                 List.of(),
                 List.of(),
-                () -> Step.of(Cause.MEMBER_RESTARTED, member));
+                () -> Step.of("member-restarted.rejecting", member));
     }
 
     static Hypothesis restarted(CaseFile file, MemberCase member, Instant now) {

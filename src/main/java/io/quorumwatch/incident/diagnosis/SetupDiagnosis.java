@@ -92,8 +92,8 @@ final class SetupDiagnosis implements Diagnosis {
             return Optional.of(proven(Cause.METRICS_DISABLED, failure, Step.of(Cause.METRICS_DISABLED, member)));
         }
         if (member.look().failure() == ScrapeFailure.UNAUTHORIZED && !Starting.awaitsCredentials(file, member, now)) {
-            return Optional.of(
-                    proven(Cause.CREDENTIALS_REJECTED, failure, Step.of(Cause.CREDENTIALS_REJECTED, member)));
+            Step step = Step.of(Cause.CREDENTIALS_REJECTED, member).with("accepted_before", member.page() != null);
+            return Optional.of(proven(Cause.CREDENTIALS_REJECTED, failure, step));
         }
         String tls = ProcessFacts.tlsError(member);
         TlsFault fault = TlsFault.of(ScrapeFailure.TLS, tls);

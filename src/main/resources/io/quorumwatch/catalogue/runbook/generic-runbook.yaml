@@ -245,6 +245,9 @@ remedies:
     Add {detail.voters} to the members of {cluster} in the agent's configuration, or follow the member list with `discover.member-list`.
     If you leave voters out on purpose, set the parameter committee-size.
   member-stopped.removed: Take {member} out of the agent's configuration, because it is no longer in the {term:cluster}.
+  member-restarted.rejecting: >-
+    {member} is running again, but rejects the credentials that it accepted before. It may not have caught up with its peers yet.
+    If that lasts, check that it has a {term:leader} and kept its data.
   member-stopped.recovered: If the stop was not planned, {exit-log}.
   member-frozen.unreachable:
     - {if: [split-brain-risk], step: *fence}
