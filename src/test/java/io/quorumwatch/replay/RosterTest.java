@@ -25,6 +25,14 @@ class RosterTest {
     }
 
     @Test
+    void aPlannedRemovalIsSilent() {
+        Replayed run = Replayed.of("findings/vault/planned-removal");
+
+        assertThat(run.fired()).isEmpty();
+        assertThat(run.incidents()).isEmpty();
+    }
+
+    @Test
     void aClusterWhoseMembersWereAllReplacedHasNotLostItsQuorum() {
         Replayed run = Replayed.of("findings/etcd/node-rollout");
 

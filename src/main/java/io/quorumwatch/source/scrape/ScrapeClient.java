@@ -130,6 +130,11 @@ final class ScrapeClient {
         return least;
     }
 
+    /** Makes the next scrape repeat the background requests. */
+    void refresh() {
+        exchanges.forEach(exchange -> exchange.isDue = true);
+    }
+
     /** Ends the requests whose deadline has passed. */
     void expire() {
         exchanges.forEach(Exchange::expire);
@@ -186,6 +191,7 @@ final class ScrapeClient {
         private final boolean otherPort;
         private boolean isAwaited;
         private boolean everSent;
+        private boolean isDue;
         private long sentNanos;
         private @Nullable Look result;
         private @Nullable JsonResponse response;
@@ -211,12 +217,13 @@ final class ScrapeClient {
             if (every != null) {
                 expire();
                 // Scrapes do not start at exact intervals.
-                boolean due = response == null || startedNanos - sentNanos >= every.toNanos() * 9 / 10;
+                boolean due = isDue || response == null || startedNanos - sentNanos >= every.toNanos() * 9 / 10;
                 if (!due || client.timeLeft() != null) {
                     return;
                 }
             }
             everSent = true;
+            isDue = false;
             sentNanos = startedNanos;
             client.look(every == null || every.compareTo(timeout) < 0 ? timeout : every, extra);
         }

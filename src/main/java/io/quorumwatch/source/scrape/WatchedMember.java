@@ -118,6 +118,7 @@ final class WatchedMember implements ScrapeClient.Listener {
 
     /** Probes and then scrapes. A member that times out is skipped, because extra scrapes would crowd out those that count as failures. */
     Future<Void> refresh() {
+        client.refresh();
         return timesOut() ? Future.succeededFuture() : prober.refresh().compose(probed -> scrapeSoon());
     }
 

@@ -22,14 +22,16 @@ final class DownPart {
 
     private DownPart() {}
 
-    static void assess(Instant now, WatchPlan plan, MemberView member, Findings findings) {
+    static void assess(Instant now, WatchPlan plan, MemberView member, boolean removed, Findings findings) {
+        // Discovery needs a moment to drop a member that was removed on purpose.
+        double limit = plan.limit(Limit.FAILED_SCRAPES) + (removed ? 1 : 0);
         Supplier<Map<String, Object>> evidence = () -> evidence(member);
         Instant since = member.failingSince();
         if (!member.looked()) {
             findings.reportUnknown(MEMBER_DOWN, member.name(), UnknownReason.NOT_LOOKED_YET, evidence);
         } else if (since != null && member.page() == null && now.isBefore(since.plus(FIRST_ANSWER))) {
             findings.reportUnknown(MEMBER_DOWN, member.name(), UnknownReason.NOT_LOOKED_YET, evidence);
-        } else if (since != null && member.failures() >= plan.limit(Limit.FAILED_SCRAPES)) {
+        } else if (since != null && member.failures() >= limit) {
             findings.reportTrue(MEMBER_DOWN, member.name(), since, evidence);
         } else if (since != null) {
             findings.reportUnsettled(MEMBER_DOWN, member.name(), since, evidence);

@@ -145,7 +145,8 @@ public final class MemberRules implements Rules {
         if (!member.hasPage()) {
             return; // Known from its log only: there is no page that could fail.
         }
-        DownPart.assess(now, view.plan(), member, findings);
+        DownPart.assess(
+                now, view.plan(), member, view.state().membership().removed().contains(member.name()), findings);
         ConnectionRules.assess(now, view.plan(), member, findings);
         ClientCheckRules.assess(now, view, member, findings);
         if (member.inCommittee() || member.signals().has(Signal.IN_GROUP)) {
