@@ -12,10 +12,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a member list, which is foreign input, into members. A listed URL is used only if {@code allow} covers its host. Pure. */
-record ListedMembers(DiscoverConfig config, MemberTerms terms, Function<MemberConfig, @Nullable String> ids) {
+record ListedMembers(
+        DiscoverConfig config,
+        MemberTerms terms,
+        Function<MemberConfig, @Nullable String> ids,
+        Predicate<MemberConfig> neverWorked) {
 
     private static final String LEARNER = "learner";
 
@@ -28,21 +33,23 @@ record ListedMembers(DiscoverConfig config, MemberTerms terms, Function<MemberCo
                 || (!rest.isEmpty()
                         && rest.stream().allMatch(each -> origin(each).startsWith("https:")));
         for (Listed entry : list) {
-            Optional<URI> advertised = entry.urls().stream()
+            Optional<MemberConfig> advertised = entry.urls().stream()
                     .flatMap(url -> usable(url, tls).stream())
-                    .findFirst();
-            // An unnamed address may be a load balancer's, so it yields to the advertised one.
+                    .findFirst()
+                    .map(url ->
+                            new MemberConfig(UrlHost.memberName(url), terms.defaultRole(), url, config.access(), null));
+            // An unnamed address may be a load balancer's, so it yields to the advertised one unless that does not
+            // work.
+            boolean yields = advertised.filter(neverWorked.negate()).isPresent();
             Optional<MemberConfig> own = rest.stream()
                     .filter(each -> entry.urls().contains(origin(each))
                             || (isNamed(each) && each.name().equals(entry.name())))
                     .findFirst()
                     .or(() -> rest.stream()
-                            .filter(each ->
-                                    entry.id().equals(ids.apply(each)) && (isNamed(each) || advertised.isEmpty()))
+                            .filter(each -> entry.id().equals(ids.apply(each)) && (isNamed(each) || !yields))
                             .findFirst());
             own.ifPresent(rest::remove);
-            Optional<MemberConfig> member = own.or(() -> advertised.map(
-                    url -> new MemberConfig(UrlHost.memberName(url), terms.defaultRole(), url, config.access(), null)));
+            Optional<MemberConfig> member = own.or(() -> advertised);
             member.ifPresent(each -> members.add(own.isPresent() && isNamed(each) ? each : named(each, entry)));
             if (member.isEmpty() && !entry.name().isEmpty()) {
                 problems.add(new DiscoveryProblem(

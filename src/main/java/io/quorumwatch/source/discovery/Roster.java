@@ -98,7 +98,12 @@ final class Roster {
         Set<String> known = keys(all.members());
         DiscoverConfig config = Objects.requireNonNull(cluster.discover());
         if (config.memberList() != null && !list.isEmpty()) {
-            all = withSeeds(new ListedMembers(config, terms, this::id).of(list, all), all.members());
+            ListedMembers listed = new ListedMembers(config, terms, this::id, member -> {
+                // The report of an address that does not work must outlive its use, or it would be tried again.
+                known.add(key(member));
+                return isDown(member) && id(member) == null;
+            });
+            all = withSeeds(listed.of(list, all), all.members());
         }
         watched = keys(all.members());
         ids.keySet().removeIf(key -> !known.contains(key) && !watched.contains(key));
