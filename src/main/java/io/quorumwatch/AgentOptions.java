@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The options of an embedded {@link Agent}: either settings in code or a configuration file.
  *
  * <p>Their JSON form has the keys of the configuration file, or the single key {@code config-file}. Unlike a file, settings in code open no
- * port and write no journal unless they ask for it. They are validated when the agent is deployed.
+ * port and write no journal unless they ask for it. They are validated when the agent is deployed. As in a file,
+ * <code>${NAME}</code> in a value is an environment variable, so write <code>$${</code> for a literal <code>${</code>, or use a {@code -file} key.
  */
 public final class AgentOptions {
 

@@ -2,11 +2,17 @@ package io.quorumwatch.client;
 
 import io.quorumwatch.config.ClientOptions;
 import io.quorumwatch.config.ClientOptions.Proxy;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.Pod;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.SocketAddress;
 import java.net.URI;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +48,26 @@ public record Endpoint(String host, int port, boolean tls, String path, String a
                 access);
     }
 
+    /** A pod is contacted by its address, so that neither cluster DNS nor its caches can hide it. Without a pod, the host is empty. */
+    public static Endpoint of(MemberConfig member) {
+        Endpoint url = of(Objects.requireNonNull(member.metrics()), member.access());
+        Pod pod = member.pod();
+        String address = pod == null ? null : pod.isAbsent() ? "" : pod.address();
+        return address == null ? url : new Endpoint(address, url.port, url.tls, url.path, url.authority, url.access);
+    }
+
+    /** Addresses a request to this endpoint. It has no credentials, trust or proxy yet. */
+    RequestOptions address(RequestOptions request) {
+        // Vert.x takes the name for TLS from the host. It needs brackets around an IPv6 address, except that a proxy handler adds its own.
+        String server = access.client().proxy() == null ? UrlHost.bracketed(host) : host;
+        return request.setServer(SocketAddress.inetSocketAddress(port, server))
+                .setHost(UrlHost.bracketed(verifiedName()))
+                .setPort(port)
+                .setSsl(tls)
+                .setURI(requestTarget(path))
+                .putHeader(HttpHeaders.HOST, authority);
+    }
+
     /** Returns the name that the server's certificate must have. */
     public String verifiedName() {
         return access.serverName() == null ? name() : access.serverName();
@@ -55,6 +81,18 @@ public record Endpoint(String host, int port, boolean tls, String path, String a
     /** Returns the request target for a path on this server. A forwarding proxy needs the absolute URL. */
     public String requestTarget(String pathAndQuery) {
         return isForwarded() ? "http://" + authority + pathAndQuery : pathAndQuery;
+    }
+
+    /** The request target with the last segment replaced. The query is kept, because a proxy may route or authorize by it. */
+    public String sibling(String segment) {
+        int query = path.contains("?") ? path.indexOf('?') : path.length();
+        return requestTarget(path.substring(0, path.lastIndexOf('/', Math.max(0, query - 2)) + 1)
+                + segment
+                + path.substring(query));
+    }
+
+    public Endpoint withPath(String pathAndQuery) {
+        return new Endpoint(host, port, tls, pathAndQuery, authority, access);
     }
 
     /** The same host and path. */

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.SecretText;
+import io.quorumwatch.config.UrlHost;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
-import io.vertx.core.net.SocketAddress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +47,7 @@ final class Kubeconfig {
             String name =
                     config.context() == null ? root.path("current-context").asText() : config.context();
             JsonNode context = named(root, "context", name);
-            JsonNode user = context.hasNonNull("user")
+            JsonNode user = !context.path("user").asText("").isEmpty()
                     ? named(root, "user", context.path("user").asText())
                     : JSON.missingNode();
             return options(named(root, "cluster", context.path("cluster").asText()), user, file);
@@ -61,8 +61,8 @@ final class Kubeconfig {
         if (host == null) {
             throw new IOException("the agent does not run in a pod; set discover.kubernetes.kubeconfig");
         }
-        String server = "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":"
-                + environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443");
+        String server =
+                "https://" + UrlHost.bracketed(host) + ":" + environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443");
         return options(
                 JSON.valueToTree(Map.of("server", server, "certificate-authority", "ca.crt")),
                 JSON.valueToTree(Map.of("tokenFile", "token")),
@@ -79,13 +79,20 @@ final class Kubeconfig {
     }
 
     private static RequestOptions options(JsonNode cluster, JsonNode user, Path file) throws IOException {
+        // Like kubectl, the agent ignores empty values.
+        for (JsonNode entry : List.of(cluster, user)) {
+            entry.properties().removeIf(field -> "".equals(field.getValue().textValue()));
+        }
         for (String key : List.of("exec", "auth-provider", "username", "as", "proxy-url")) {
             if (user.hasNonNull(key) || cluster.hasNonNull(key)) {
                 throw new IOException("the kubeconfig uses " + key
                         + ", which is not supported; connect directly, with a token or a client certificate");
             }
         }
-        Endpoint server = Endpoint.of(URI.create(cluster.path("server").asText()), Access.PLAIN);
+        Endpoint server = Endpoint.of(
+                URI.create(cluster.path("server").asText()),
+                new Access(
+                        null, null, null, null, cluster.path("tls-server-name").textValue(), false));
         boolean insecure = cluster.path("insecure-skip-tls-verify").asBoolean();
         ClientSSLOptions tls =
                 new ClientSSLOptions().setTrustAll(insecure).setHostnameVerificationAlgorithm(insecure ? "" : "HTTPS");
@@ -99,11 +106,7 @@ final class Kubeconfig {
             tls.setKeyCertOptions(
                     new PemKeyCertOptions().setCertValue(certificate).setKeyValue(key));
         }
-        RequestOptions options = new RequestOptions()
-                .setServer(SocketAddress.inetSocketAddress(server.port(), server.host()))
-                .setHost(cluster.path("tls-server-name").asText(server.host()))
-                .setPort(server.port())
-                .setSsl(server.tls())
+        RequestOptions options = server.address(new RequestOptions())
                 .setSslOptions(tls)
                 .setURI(server.path().replaceFirst("/$", ""))
                 .putHeader("Accept", "application/json")

@@ -31,13 +31,7 @@ public record Requests(HttpClientAgent client, AccessFiles files) {
 
     /** Reads the endpoint's files and returns the options for both connection and request. Configured headers replace defaults. */
     public Future<RequestOptions> prepare(Endpoint endpoint, RequestOptions defaults) {
-        RequestOptions options = new RequestOptions(defaults)
-                .setServer(SocketAddress.inetSocketAddress(endpoint.port(), endpoint.host()))
-                .setHost(endpoint.verifiedName())
-                .setPort(endpoint.port())
-                .setSsl(endpoint.tls())
-                .setURI(endpoint.requestTarget(endpoint.path()))
-                .putHeader(HttpHeaders.HOST, endpoint.authority());
+        RequestOptions options = endpoint.address(new RequestOptions(defaults));
         return files.headers(endpoint.access())
                 .compose(headers -> {
                     headers.names().forEach(options::removeHeader);

@@ -63,6 +63,9 @@ public final class TlsTrouble {
         if (cause instanceof CertificateException && says(cause, " matching ")) {
             return TlsFault.WRONG_NAME.description() + ": " + bounded(cause.getMessage());
         }
+        if (says(cause, "Unsupported algorithm identifier")) {
+            return "the agent's private key must be an RSA or ECDSA key";
+        }
         return cause instanceof SSLException ? alert(cause) : null;
     }
 

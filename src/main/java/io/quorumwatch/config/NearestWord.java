@@ -44,7 +44,7 @@ final class NearestWord {
         int best = Math.max(1, wanted.length() / 3) + 1;
         for (String word : known) {
             boolean cutShort = wanted.length() >= SHORTEST_STEM && kebab(word).startsWith(wanted);
-            int distance = cutShort ? 1 : distance(wanted, kebab(word));
+            int distance = cutShort && !kebab(word).equals(wanted) ? 1 : distance(wanted, kebab(word));
             if (distance < best || (distance == best && nearest != null && word.compareTo(nearest) < 0)) {
                 best = distance;
                 nearest = word;

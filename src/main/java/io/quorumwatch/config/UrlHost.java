@@ -26,6 +26,11 @@ public final class UrlHost {
         return url.getHost() != null ? url.getHost() : part(url, "host");
     }
 
+    /** Returns a name or address as a URL has it. */
+    public static String bracketed(String host) {
+        return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+    }
+
     /** Returns the port, or -1 if the URL has none. */
     public static int port(URI url) {
         String port = url.getHost() != null ? null : part(url, "port");

@@ -46,15 +46,26 @@ class KubeconfigTest {
         Files.writeString(directory.resolve("token"), "s3cret\n");
         Files.writeString(directory.resolve("key"), "KEY");
 
-        RequestOptions options =
-                load("{tokenFile: token, client-certificate-data: Q0VSVA==, client-key: key, exec: null}", null);
+        RequestOptions options = load(
+                "{tokenFile: token, client-certificate-data: Q0VSVA==, client-key: key, exec: null, username: ''}",
+                null);
 
         assertThat(options.getServer()).hasToString("10.0.0.1:6443");
         assertThat(options.getHost()).isEqualTo("kubernetes");
+        assertThat(options.getHeaders().get("Host")).isEqualTo("10.0.0.1:6443");
         assertThat(options.getURI()).isEmpty();
         assertThat(options.getHeaders().get("Authorization")).isEqualTo("Bearer s3cret");
         PemKeyCertOptions identity = (PemKeyCertOptions) options.getSslOptions().getKeyCertOptions();
         assertThat(identity.getCertValue() + " " + identity.getKeyValue()).isEqualTo("CERT KEY");
+    }
+
+    @Test
+    void ignoresEmptyValues() throws IOException {
+        RequestOptions options =
+                load("{token: s3cret, tokenFile: '', client-key: '', client-certificate-data: ''}", null);
+
+        assertThat(options.getHeaders().get("Authorization")).isEqualTo("Bearer s3cret");
+        assertThat(options.getSslOptions().getKeyCertOptions()).isNull();
     }
 
     @Test

@@ -26,6 +26,11 @@ class NearestWordTest {
     }
 
     @Test
+    void anotherCaseIsNearerThanAShorterWord() {
+        assertThat(NearestWord.of("HTTPS", List.of("http", "https"))).isEqualTo("https");
+    }
+
+    @Test
     void proposesNothingFarFetched() {
         assertThat(NearestWord.of("interval", KNOWN)).isNull();
         assertThat(NearestWord.of("x", KNOWN)).isNull();

@@ -1,7 +1,9 @@
 package io.quorumwatch.testing;
 
+import io.quorumwatch.config.UrlHost;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.URI;
 import java.util.List;
@@ -25,11 +27,15 @@ public final class MockApi {
     }
 
     public MockApi(Vertx vertx, String host, int port) throws TimeoutException {
-        HttpServer server = vertx.createHttpServer()
+        this(vertx, host, port, new HttpServerOptions());
+    }
+
+    public MockApi(Vertx vertx, String host, int port, HttpServerOptions options) throws TimeoutException {
+        HttpServer server = vertx.createHttpServer(options)
                 .requestHandler(this::respond)
                 .listen(port, host)
                 .await(Waiting.SECONDS, TimeUnit.SECONDS);
-        address = host + ":" + server.actualPort();
+        address = UrlHost.bracketed(host) + ":" + server.actualPort();
     }
 
     private void respond(HttpServerRequest request) {

@@ -6,6 +6,7 @@ import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.config.Pod.State;
+import io.quorumwatch.config.UrlHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,7 @@ final class PodTable implements PodSource.Table {
             if (address == null) {
                 return Found.NOTHING;
             }
-            host = address.contains(":") ? "[" + address + "]" : address;
+            host = UrlHost.bracketed(address);
         }
         Map<String, String> labels = new HashMap<>(Map.of("member", pod.name()));
         Optional.ofNullable(config.scheme()).ifPresent(scheme -> labels.put("__scheme__", scheme));

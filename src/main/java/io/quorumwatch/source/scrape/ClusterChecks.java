@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.check.Checker;
@@ -47,7 +48,7 @@ public final class ClusterChecks {
     }
 
     /** Without {@code probe-every} or requests of the profile, the probe only tests a new connection. */
-    MemberProber prober(Connector scrapes, Target target, PeerCertificates peers, Runnable onChange) {
+    MemberProber prober(Connector scrapes, Endpoint target, PeerCertificates peers, Runnable onChange) {
         Duration every =
                 reader.probes().requests().isEmpty() ? null : cluster.options().probeEvery();
         // A JSON API may log HEAD as an error. Its response is small, unlike that of a metrics endpoint.
@@ -63,22 +64,22 @@ public final class ClusterChecks {
     /** Requests only the member list, once: other probe requests can block without a quorum. */
     public Future<ProbeResult> listMembers(MemberConfig member, ProbePlan.MemberList list) {
         ProbePlan plan = new ProbePlan(List.of(list.request()), reader.probes().login());
-        Probe probe = new Probe(connector(), Target.of(member), plan, HttpMethod.HEAD);
+        Probe probe = new Probe(connector(), Endpoint.of(member), plan, HttpMethod.HEAD);
         return Runner.once(vertx, runs.withTimeout(LIST_TIMEOUT), probe::run);
     }
 
     /** The checks that the profile declares and the configuration allows. Each starts with its first reading. */
     public List<Checker> of(MemberConfig member, Consumer<Boolean> onResult) {
-        Target target = Target.of(member);
+        Endpoint target = Endpoint.of(member);
         return reader.requests().checks().stream()
                 .filter(spec -> Checker.interval(spec, cluster) != null
                         && !target.host().isEmpty())
                 .map(spec -> {
                     String path = Checker.expand(spec.http().path(), member.name(), cluster.parameters());
-                    Target to = reader.requests().target(target, path, 0, reader.format() != PageFormat.NONE);
+                    Endpoint to = reader.requests().target(target, path, 0, reader.format() != PageFormat.NONE);
                     Checker.Shared shared =
                             new Checker.Shared(vertx, runs, cluster, connector().access, connector()::openForSession);
-                    return new Checker(shared, spec, member.name(), to.endpoint(), onResult);
+                    return new Checker(shared, spec, member.name(), to, onResult);
                 })
                 .toList();
     }

@@ -1,6 +1,7 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.check.Runner;
@@ -145,7 +146,7 @@ final class ClusterScraper extends VerticleBase {
         for (MemberConfig member : cluster.members()) {
             boolean known = members.stream().anyMatch(watched -> watched.scrapes(member));
             if (member.metrics() != null && !known) {
-                Target target = Target.of(member);
+                Endpoint target = Endpoint.of(member);
                 Inquiry inquiry = outlet.reader().inquiry(member);
                 members.add(new WatchedMember(
                         member,

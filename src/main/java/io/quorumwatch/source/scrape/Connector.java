@@ -106,8 +106,8 @@ final class Connector {
     }
 
     /** Connects; fails with what {@link LookError#whileConnecting} knows. */
-    Future<Opened> open(Target target) {
-        return open(target.endpoint(), defaults());
+    Future<Opened> open(Endpoint endpoint) {
+        return open(endpoint, defaults());
     }
 
     /** Connects for a probe or a check, which is a client and not a scraper. */

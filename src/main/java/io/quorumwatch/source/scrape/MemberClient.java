@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.netty.buffer.Unpooled;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.ErrorBody;
 import io.quorumwatch.source.check.HttpSession;
 import io.quorumwatch.source.exposition.Page;
@@ -37,7 +38,7 @@ final class MemberClient {
         void closedUnexpectedly();
     }
 
-    private final Target target;
+    private final Endpoint target;
     private final @Nullable Inquiry inquiry;
     private final Connector connector;
     private final IntakePool intakes;
@@ -56,7 +57,7 @@ final class MemberClient {
     private @Nullable LookProgress look;
 
     MemberClient(
-            Target target,
+            Endpoint target,
             @Nullable Inquiry inquiry,
             Connector connector,
             IntakePool intakes,
@@ -266,9 +267,7 @@ final class MemberClient {
     @Nullable
     String explanation(LookProgress ended) {
         ByteBuffer body = ended.errorBody == null ? ended.body() : ended.errorBody;
-        return body == null
-                ? null
-                : ErrorBody.explanation(body, text -> target.endpoint().scrub(text, sent));
+        return body == null ? null : ErrorBody.explanation(body, text -> target.scrub(text, sent));
     }
 
     /** Has the page read where it lies, if that is possible; else it comes through the response's handler. */

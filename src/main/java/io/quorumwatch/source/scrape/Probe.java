@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.source.check.HttpSession;
 import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.source.scrape.ProbePlan.Request;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Probe {
 
     private final Connector connector;
-    private final Target target;
+    private final Endpoint target;
     private final ProbePlan plan;
     private final List<Request> requests;
     private final HttpMethod connectionTest;
@@ -28,7 +29,7 @@ final class Probe {
     private @Nullable Instant clientCertificateExpiry;
 
     /** If the plan lists no request, {@code connectionTest} is sent to the member's URL. */
-    Probe(Connector connector, Target target, ProbePlan plan, HttpMethod connectionTest) {
+    Probe(Connector connector, Endpoint target, ProbePlan plan, HttpMethod connectionTest) {
         this.connector = connector;
         this.target = target;
         this.plan = plan;
@@ -51,10 +52,10 @@ final class Probe {
         HttpSession.Exchange exchange = session
         .new Exchange(
                 run,
-                target.endpoint(),
+                target,
                 connector.access,
                 () -> connect(run.startedAt()),
-                path -> requests.isEmpty() ? target.endpoint().requestTarget(path) : target.sibling(path));
+                path -> requests.isEmpty() ? target.requestTarget(path) : target.sibling(path));
         Map<String, Response> responses = new HashMap<>();
         return run.limit(() -> requests.isEmpty()
                         ? exchange.send(connectionTest, target.path(), null).<Void>mapEmpty()
@@ -71,7 +72,7 @@ final class Probe {
 
     private Future<HttpSession.Connection> connect(Instant now) {
         return connector
-                .openForSession(target.endpoint())
+                .openForSession(target)
                 .recover(thrown -> Future.failedFuture(new NotConnected(thrown)))
                 .onSuccess(open -> {
                     certificateExpiry = TlsSessions.certificateExpiry(open.http(), now);

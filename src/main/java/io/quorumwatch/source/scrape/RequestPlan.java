@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.check.CheckSpec;
 import java.net.URI;
@@ -30,7 +31,7 @@ public record RequestPlan(List<JsonRequest> requests, String defaultPath, List<C
      * Where a member's request goes. The prefix and the query parameters that were added to the member's URL are kept, because a proxy may
      * route or authorize by them.
      */
-    Target target(Target member, String requestPath, int port, boolean hasMetrics) {
+    Endpoint target(Endpoint member, String requestPath, int port, boolean hasMetrics) {
         String[] url = member.path().split("\\?", 2);
         String[] usual = defaultPath.split("\\?", 2);
         String prefix = url[0].endsWith(usual[0])
@@ -42,21 +43,13 @@ public record RequestPlan(List<JsonRequest> requests, String defaultPath, List<C
                 path.append(path.indexOf("?") < 0 ? '?' : '&').append(parameter);
             }
         }
-        boolean samePort = port == 0 || port == member.port();
-        return new Target(
-                member.host(),
-                samePort ? member.port() : port,
-                member.tls(),
-                path.toString(),
-                samePort ? member.authority() : member.authority().replaceFirst(":\\d+$", "") + ":" + port,
-                member.verifiedName(),
-                member.access());
+        return member.with(port == 0 ? member.port() : port, member.access()).withPath(path.toString());
     }
 
     /** The URL of a request to the member that has this URL. */
     public URI url(URI member, JsonRequest request, boolean hasMetrics) {
-        Target target =
-                target(Target.of(member, MemberConfig.Access.PLAIN), request.path(), request.port(), hasMetrics);
+        Endpoint target =
+                target(Endpoint.of(member, MemberConfig.Access.PLAIN), request.path(), request.port(), hasMetrics);
         return URI.create(member.getScheme() + "://" + target.authority() + target.path());
     }
 

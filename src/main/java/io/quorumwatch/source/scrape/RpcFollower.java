@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
@@ -105,7 +106,7 @@ final class RpcFollower {
     }
 
     /** Opens a member's lanes, and returns the inquiry that its scrapes must use. */
-    Inquiry add(MemberConfig member, Target target, Inquiry scrape) {
+    Inquiry add(MemberConfig member, Endpoint target, Inquiry scrape) {
         for (Lane lane : Lane.values()) {
             lanes.add(new LaneClient(member, target, lane));
         }
@@ -148,7 +149,7 @@ final class RpcFollower {
         private final Alarm pause = new Alarm(timers, clock, RpcFollower.this::dispatchSoon);
         private @Nullable String body;
 
-        LaneClient(MemberConfig member, Target target, Lane lane) {
+        LaneClient(MemberConfig member, Endpoint target, Lane lane) {
             this.member = member;
             this.lane = lane;
             client = new MemberClient(

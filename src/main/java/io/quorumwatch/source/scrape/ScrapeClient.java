@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.time.AgentClock;
@@ -61,7 +62,7 @@ final class ScrapeClient {
             this.intakes = intakes;
         }
 
-        ScrapeClient client(MemberConfig member, Target target, @Nullable Inquiry inquiry, Listener listener) {
+        ScrapeClient client(MemberConfig member, Endpoint target, @Nullable Inquiry inquiry, Listener listener) {
             return new ScrapeClient(this, member, target, inquiry, listener);
         }
 
@@ -85,7 +86,7 @@ final class ScrapeClient {
     private long bytes;
 
     private ScrapeClient(
-            Factory shared, MemberConfig member, Target target, @Nullable Inquiry inquiry, Listener listener) {
+            Factory shared, MemberConfig member, Endpoint target, @Nullable Inquiry inquiry, Listener listener) {
         this.shared = shared;
         this.member = member;
         this.listener = listener;
@@ -96,7 +97,7 @@ final class ScrapeClient {
             if (request.needsCredentials() && !target.access().hasCredentials()) {
                 continue;
             }
-            Target to = shared.plan.target(target, request.path(), request.port(), shared.hasMetrics);
+            Endpoint to = shared.plan.target(target, request.path(), request.port(), shared.hasMetrics);
             Inquiry post = request.body() == null ? null : response -> response == null ? request.body() : null;
             exchanges.add(new Exchange(request, to, post, to.port() != target.port()));
         }
@@ -196,7 +197,7 @@ final class ScrapeClient {
         private @Nullable Look result;
         private @Nullable JsonResponse response;
 
-        Exchange(@Nullable JsonRequest request, Target target, @Nullable Inquiry inquiry, boolean otherPort) {
+        Exchange(@Nullable JsonRequest request, Endpoint target, @Nullable Inquiry inquiry, boolean otherPort) {
 
             this.request = request;
             this.otherPort = otherPort;

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.AgentClock;
@@ -69,7 +70,7 @@ public final class SingleLooks extends VerticleBase {
             shared.add(parts);
             for (MemberConfig member : cluster.members()) {
                 if (member.metrics() != null) {
-                    waiting.add(new Single(parts, member, Target.of(member)));
+                    waiting.add(new Single(parts, member, Endpoint.of(member)));
                 }
             }
         }
@@ -121,7 +122,7 @@ public final class SingleLooks extends VerticleBase {
         private final ScrapeClient client;
         private final Alarm deadline;
 
-        Single(Shared parts, MemberConfig member, Target target) {
+        Single(Shared parts, MemberConfig member, Endpoint target) {
             this.parts = parts;
             client = parts.clients.client(member, target, parts.reader.inquiry(member), this);
             deadline = new Alarm(Timers.of(vertx), clock, this::expire);

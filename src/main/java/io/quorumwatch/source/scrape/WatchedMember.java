@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.time.AgentClock;
@@ -69,7 +70,7 @@ final class WatchedMember implements ScrapeClient.Listener {
 
     WatchedMember(
             MemberConfig member,
-            Target target,
+            Endpoint target,
             @Nullable Inquiry inquiry,
             Duration timeout,
             Shared shared,
@@ -93,7 +94,7 @@ final class WatchedMember implements ScrapeClient.Listener {
     /** A pod's state may differ, so that an outage of the API server disturbs no connection or check. */
     boolean scrapes(MemberConfig other) {
         return member.isSameMember(other)
-                && (member.pod() == null || Target.of(member).equals(Target.of(other)));
+                && (member.pod() == null || Endpoint.of(member).equals(Endpoint.of(other)));
     }
 
     ScrapeClient client() {

@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
@@ -30,7 +31,7 @@ class BodyTapVertxTest {
         Connector connector = new Connector(vertx, Duration.ofSeconds(5), ScrapeFixture.SETTINGS);
         Promise<Bodies> asked = Promise.promise();
         vertx.runOnContext(ignored -> connector
-                .open(Target.of(Objects.requireNonNull(member.metrics()), member.access()))
+                .open(Endpoint.of(Objects.requireNonNull(member.metrics()), member.access()))
                 .compose(BodyTapVertxTest::ask)
                 .onComplete(asked));
 

@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.Profiles;
@@ -45,7 +46,7 @@ class MemberProberVertxTest {
         };
         Probe probe = new Probe(
                 new Connector(vertx, Waiting.LIMIT, ScrapeFixture.SETTINGS),
-                Target.of(URI.create(member.url() + "/metrics"), MemberConfig.Access.PLAIN),
+                Endpoint.of(URI.create(member.url() + "/metrics"), MemberConfig.Access.PLAIN),
                 Profiles.load().readerFor(cluster).probes(),
                 HttpMethod.HEAD);
 
@@ -60,7 +61,7 @@ class MemberProberVertxTest {
         FakeMember member = FakeMember.start(vertx, FakeAnswer.page(""));
         Probe probe = new Probe(
                 new Connector(vertx, Waiting.LIMIT, ScrapeFixture.SETTINGS),
-                Target.of(member.metrics(), MemberConfig.Access.PLAIN),
+                Endpoint.of(member.metrics(), MemberConfig.Access.PLAIN),
                 ProbePlan.CONNECTION_ONLY,
                 HttpMethod.GET);
         MemberProber prober = new MemberProber(

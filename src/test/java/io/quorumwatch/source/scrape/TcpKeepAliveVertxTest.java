@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
+import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
@@ -27,7 +28,7 @@ class TcpKeepAliveVertxTest {
     void anIdleConnectionToAMemberIsProbedEveryFifteenSeconds(Vertx vertx) throws Exception {
         MemberConfig member =
                 FakeMember.start(vertx, FakeAnswer.page(ScrapeFixture.PAGE)).named("m1");
-        Target target = Target.of(Objects.requireNonNull(member.metrics()), member.access());
+        Endpoint target = Endpoint.of(Objects.requireNonNull(member.metrics()), member.access());
         Connector connector = new Connector(vertx, Duration.ofMinutes(1), ScrapeFixture.SETTINGS);
 
         Connector.Opened opened = await(OnContext.run(vertx.getOrCreateContext(), () -> connector.open(target)));

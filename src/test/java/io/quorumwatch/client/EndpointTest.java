@@ -1,4 +1,4 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TargetTest {
+class EndpointTest {
 
     @ParameterizedTest
     @CsvSource({
@@ -22,14 +22,14 @@ class TargetTest {
         "HTTPS://server-1:80/,                       server-1,  80,   true,  /,             server-1:80"
     })
     void isWorkedOutFromTheAddress(String address, String host, int port, boolean tls, String path, String authority) {
-        assertThat(Target.of(URI.create(address), Access.PLAIN))
-                .isEqualTo(new Target(host, port, tls, path, authority, host, Access.PLAIN));
+        assertThat(Endpoint.of(URI.create(address), Access.PLAIN))
+                .isEqualTo(new Endpoint(host, port, tls, path, authority, Access.PLAIN));
     }
 
     @Test
     void verifiesTheServerNameWhenOneIsGiven() {
         Access access = new Access(null, null, null, null, "member.test", false);
-        Target target = Target.of(URI.create("https://10.0.0.1/metrics"), access);
+        Endpoint target = Endpoint.of(URI.create("https://10.0.0.1/metrics"), access);
         assertThat(target.verifiedName()).isEqualTo("member.test");
         assertThat(target.host()).isEqualTo("10.0.0.1");
         assertThat(target.authority()).isEqualTo("10.0.0.1");
@@ -38,7 +38,7 @@ class TargetTest {
     @ParameterizedTest
     @ValueSource(strings = {"ftp://server-1/metrics", "/metrics", "http:///metrics", "mailto:someone@server-1"})
     void refusesWhatCannotBeScraped(String address) {
-        assertThatThrownBy(() -> Target.of(URI.create(address), Access.PLAIN))
+        assertThatThrownBy(() -> Endpoint.of(URI.create(address), Access.PLAIN))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(Urls.redact(address));
     }
