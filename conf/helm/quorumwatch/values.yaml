@@ -38,6 +38,7 @@ fleet:
   # across upgrades. Tools that render the chart without a cluster would replace it each time, so they need this value.
   tlsSecret: ""
   insecurePlaintext: false
+# For the names of the fleet's peers. With another domain, also set "host" in each cluster's discover.kubernetes.
 clusterDomain: cluster.local
 
 # Creates a service account that may list and watch pods in each namespace that config names under discover.kubernetes.

@@ -56,7 +56,7 @@ vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, b
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
   connections-failing, client-check-failing, certificate-expiring, crash-loop, watcher-blind,
   cluster-not-ready, node-sealed, node-removed, node-uninitialized, audit-failing,
-  requests-stuck, autopilot-unhealthy, apply-backlog, file-descriptors-low]
+  requests-stuck, autopilot-unhealthy, apply-backlog, token-expiring, file-descriptors-low]
 zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, no-serving-member, member-not-serving,

@@ -940,6 +940,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: commits are blocked, because there is no synchronous standby{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: With synchronous_mode_strict, every commit waits until a standby confirms it. This text quotes default thresholds; the cluster's may differ. Run `patronictl list`, and bring back a streaming replica that does not have the tag nosync. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchTokenExpiring
+        expr: quorumwatch:condition_firing:alerting{condition="token-expiring"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the agent''s Vault token expires soon or has expired{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Without a valid token, the agent cannot read the member list or check writes. This text quotes default thresholds; the cluster's may differ. Write a new token to the agent's token file, or let Vault Agent keep that file fresh. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchTrafficOutsideBaseline
         expr: quorumwatch:condition_firing:alerting{condition="traffic-outside-baseline"}
         labels:

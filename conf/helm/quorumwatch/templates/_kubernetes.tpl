@@ -46,7 +46,7 @@ client-ca-file: {{ quote . }}
 {{- define "quorumwatch.expressions" -}}
 {{- if kindIs "map" . -}}
   {{- range $key, $value := . }}
-- {key: {{ quote $key }}, operator: In, values: [{{ quote $value }}]}
+- {key: {{ quote $key }}, operator: In, values: [{{ toJson $value | trimAll "\"" | quote }}]}
   {{- end -}}
 {{- else -}}
   {{- range regexFindAll `[^,(]+(\([^)]*\))?` . -1 -}}

@@ -58,7 +58,8 @@ public record Endpoint(String host, int port, boolean tls, String path, String a
 
     /** Addresses a request to this endpoint. It has no credentials, trust or proxy yet. */
     RequestOptions address(RequestOptions request) {
-        // Vert.x takes the name for TLS from the host. It needs brackets around an IPv6 address, except that a proxy handler adds its own.
+        // Vert.x takes the name for TLS from the host. It needs brackets around an IPv6 address, except that a proxy
+        // handler adds its own.
         String server = access.client().proxy() == null ? UrlHost.bracketed(host) : host;
         return request.setServer(SocketAddress.inetSocketAddress(port, server))
                 .setHost(UrlHost.bracketed(verifiedName()))

@@ -65,7 +65,7 @@ final class AccessReader {
         return present ? section.find(key) : null;
     }
 
-    private static boolean hasCredentials(Access access) {
+    static boolean hasCredentials(Access access) {
         return access.basicUser() != null
                 || access.bearerTokenFile() != null
                 || access.client().authorization() != null;

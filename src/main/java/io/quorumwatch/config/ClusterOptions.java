@@ -1,11 +1,14 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.ClientOptions.Header;
 import io.quorumwatch.config.MemberConfig.Access;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +33,16 @@ public record ClusterOptions(
     public record WriteCheck(Duration every, Access access) {
         public static final WriteCheck DEFAULT = new WriteCheck(Duration.ofSeconds(10), Access.PLAIN);
 
-        /** The settings for checking a member that has these. */
+        /** The settings for checking a member that has these. Headers alone, such as a namespace, are added to the member's login. */
         public Access over(Access member) {
-            Access login = access.hasCredentials() ? access : member;
+            List<Header> own = access.client().headers();
+            Predicate<String> isSet =
+                    name -> own.stream().anyMatch(header -> header.name().equalsIgnoreCase(name));
+            Access login = AccessReader.hasCredentials(access) || isSet.test("Authorization") ? access : member;
+            List<Header> headers = Stream.concat(
+                            login.client().headers().stream().filter(header -> !isSet.test(header.name())),
+                            own.stream())
+                    .toList();
             Access tls = access.speaksTls() ? access : member;
             ClientOptions.Proxy proxy =
                     (access.client().proxy() == null ? member : access).client().proxy();
@@ -45,10 +55,7 @@ public record ClusterOptions(
                     tls.insecureSkipVerify(),
                     tls.identity(),
                     new ClientOptions(
-                            login.client().basicPassword(),
-                            login.client().authorization(),
-                            login.client().headers(),
-                            proxy));
+                            login.client().basicPassword(), login.client().authorization(), headers, proxy));
         }
     }
 

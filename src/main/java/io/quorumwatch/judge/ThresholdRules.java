@@ -190,6 +190,11 @@ final class ThresholdRules implements Rules {
             Result guarded = compare(guard, guard.threshold(plan), input, now);
             result = guarded.compareTo(result) > 0 ? guarded : result;
         }
+        if (result == Result.MISSING
+                && !input.wasTrue(enabled.condition())
+                && "none".equals(plan.text().blindSpot(enabled.condition().key(), subject))) {
+            result = Result.FALSE;
+        }
         if (result == Result.TRUE || result == Result.FALSE) {
             input.remember(enabled.condition(), result == Result.TRUE);
             findings.reportSeen(result == Result.TRUE, enabled.condition(), subject, now, evidence);

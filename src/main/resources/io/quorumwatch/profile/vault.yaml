@@ -13,6 +13,7 @@ requests:
   health: {path: /v1/sys/health, statuses: [200, 429, 472, 473, 474, 501, 503, 530]}
   leader: {path: /v1/sys/leader, statuses: [200, 500, 503]}
   raft: {path: /v1/sys/storage/raft/configuration, every: 10s, needs-credentials: true}
+  token: {path: /v1/auth/token/lookup-self, every: 1m, needs-credentials: true}
 
 # Earlier versions report neither an isolated standby nor a removed node.
 version: {minimum: 1.19.0, request: health, field: /version}
@@ -75,6 +76,9 @@ signals:
     - {metrics: [vault_audit_log_request_failure, vault_audit_log_request_count], how: mostly-failing, only-when-leading: true, by-one-member: true}
   in-flight: [{metrics: [vault_core_in_flight_requests], not-labels: {cluster: ""}, only-when-leading: true, by-one-member: true}]
   handled: [{metrics: [vault_core_handle_request_count], how: sum, only-when-leading: true, by-one-member: true}]
+  token-ttl: [{request: token, field: /data/ttl}]
+  # It is 0 for a token that never expires.
+  token-lifetime: [{request: token, field: /data/creation_ttl}]
   start-time: [{metrics: [process_start_time_seconds]}]
   process-activity: [{metrics: [process_cpu_seconds_total]}]
   open-fds: [{metrics: [process_open_fds]}]
@@ -90,7 +94,7 @@ charts:
   commits: {title: Entries committed per second, rate: commit-index}
 
 restart-advice:
-  ignore: [file-descriptors-low]
+  ignore: [file-descriptors-low, token-expiring]
   warn: [{message: "{member} comes back sealed, unless it has auto-unseal."}]
 
 conditions:
@@ -137,6 +141,7 @@ rules:
   audit-failing:
     value: unready
     above: 0
+    when: leads
     availability: not_ready
     for: {warning: 5s, page: 15s, clear-after: 5s}
     summary: "{member} rejects requests because it cannot write its audit log"
@@ -182,6 +187,15 @@ rules:
     summary: "{member} is slow to apply committed entries"
     description: More than {threshold} batches of entries are waiting to be applied.
     remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).
+  # Vault Agent renews or replaces a token before its last tenth. After the expiry, lookups fail and the rule stays active.
+  token-expiring:
+    scope: leader
+    value: {ratio: [token-ttl, token-lifetime]}
+    below: 0.1
+    blind-spot: none
+    summary: the agent's Vault token expires soon or has expired
+    description: Without a valid token, the agent cannot read the member list or check writes.
+    remedy: Write a new token to the agent's token file, or let Vault Agent keep that file fresh.
   file-descriptors-low:
     value: {ratio: [open-fds, max-fds]}
     above: 0.8

@@ -13,7 +13,7 @@ import java.time.Duration;
 /**
  * What one run of a check may use.
  *
- * @param hasOwnCredentials whether the endpoint has the credentials of {@code write-check} instead of the member's
+ * @param hasOwnCredentials whether the endpoint has the {@code basic-auth} of {@code write-check} instead of the member's
  */
 record CheckRun(
         Checker.Shared shared, Kind kind, String member, Endpoint endpoint, boolean hasOwnCredentials, Runner.Run run) {

@@ -123,7 +123,7 @@ public final class Checker {
                 || (spec.needsCredentials() && write == null && !target.access().hasCredentials())) {
             return Future.succeededFuture();
         }
-        boolean hasOwnCredentials = write != null && write.access().hasCredentials();
+        boolean hasOwnCredentials = write != null && write.access().basicUser() != null;
         return run.limit(() -> check.run(new CheckRun(shared, spec.kind(), member, target, hasOwnCredentials, run)))
                 .otherwise(CheckResult::of)
                 .map(result -> result.outcome() == null

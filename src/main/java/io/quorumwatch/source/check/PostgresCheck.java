@@ -81,8 +81,7 @@ final class PostgresCheck implements Check {
 
     @Override
     public Future<CheckResult> run(CheckRun run) {
-        if (run.kind() == Kind.WRITE
-                && (!run.hasOwnCredentials() || run.endpoint().access().basicUser() == null)) {
+        if (run.kind() == Kind.WRITE && !run.hasOwnCredentials()) {
             return Future.succeededFuture(CheckResult.of(Fault.SETTINGS, "write-check has no basic-auth"));
         }
         boolean tls = !mode(run).matches("disable|allow");

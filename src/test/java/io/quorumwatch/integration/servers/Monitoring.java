@@ -68,6 +68,19 @@ final class Monitoring {
         }
     }
 
+    /** Asserts that the condition opens an incident, while the static cluster stays healthy. */
+    void assertWarns(String condition) throws IOException, TimeoutException {
+        Vertx vertx = Vertx.vertx();
+        try (AgentProcess agent = AgentProcess.run(configuration(new MockApi(vertx)))) {
+            node.await(condition + " opens an incident", () -> {
+                assertThat(agent.http().get("/api/v1/incidents").body()).contains(condition);
+                assertServes(agent.http(), STATIC);
+            });
+        } finally {
+            Waiting.await(vertx.close());
+        }
+    }
+
     private void assertReading(HttpProbe agent, String watched, String... checks) {
         try (BusSubscriber readings = BusSubscriber.of(agent, "quorumwatch.reading." + watched)) {
             node.await("the " + watched + " node passes its scrape and checks", () -> {

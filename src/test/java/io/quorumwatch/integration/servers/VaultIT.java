@@ -3,6 +3,7 @@ package io.quorumwatch.integration.servers;
 import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.Programs;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,13 @@ class VaultIT {
             new Monitoring(page, node, ports.get(0))
                     .with("{bearer-token-file: token, write-check: true}")
                     .assertPasses("connect", "write");
+
+            // Renewing by an increment shortens the token's life, but not its creation TTL.
+            String token = Files.readString(node.directory().resolve("token"));
+            node.run(vault, "token renew -increment=1h " + token);
+            new Monitoring(page, node, ports.get(0))
+                    .with("{bearer-token-file: token}")
+                    .assertWarns("token-expiring");
         }
     }
 

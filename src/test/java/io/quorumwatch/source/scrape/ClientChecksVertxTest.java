@@ -222,7 +222,11 @@ class ClientChecksVertxTest {
                 .isNotNull();
         assertThat(check(profile, "bearer-token: reader, write-check: {bearer-token: writer},", member.url()))
                 .isNotNull();
-        assertThat(member.requests()).containsExactly("PUT /kv Bearer reader", "PUT /kv Bearer writer");
+        assertThat(check(
+                        profile, "bearer-token: reader, write-check: {headers: {X-Vault-Namespace: a}},", member.url()))
+                .isNotNull();
+        assertThat(member.requests())
+                .containsExactly("PUT /kv Bearer reader", "PUT /kv Bearer writer", "PUT /kv Bearer reader");
     }
 
     @Test

@@ -166,7 +166,7 @@ class PostgresCheckVertxTest {
 
     @Test
     void thePasswordOfTheRestApiIsNotSent() throws Exception {
-        assertThat(first("write", "basic-auth: {username: u, password: p}, write-check: true,")
+        assertThat(first("write", "basic-auth: {username: u, password: p}, write-check: {headers: {X-A: b}},")
                         .outcome())
                 .isEqualTo(Outcome.DENIED);
         assertThat(received).isEmpty();
