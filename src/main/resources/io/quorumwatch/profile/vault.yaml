@@ -76,9 +76,10 @@ signals:
     - {metrics: [vault_audit_log_request_failure, vault_audit_log_request_count], how: mostly-failing, only-when-leading: true, by-one-member: true}
   in-flight: [{metrics: [vault_core_in_flight_requests], not-labels: {cluster: ""}, only-when-leading: true, by-one-member: true}]
   handled: [{metrics: [vault_core_handle_request_count], how: sum, only-when-leading: true, by-one-member: true}]
-  token-ttl: [{request: token, field: /data/ttl}]
+  # A token is optional, so check and inspect must not report these two as missing.
+  token-ttl: [{request: token, field: /data/ttl, by-one-member: true}]
   # It is 0 for a token that never expires.
-  token-lifetime: [{request: token, field: /data/creation_ttl}]
+  token-lifetime: [{request: token, field: /data/creation_ttl, by-one-member: true}]
   start-time: [{metrics: [process_start_time_seconds]}]
   process-activity: [{metrics: [process_cpu_seconds_total]}]
   open-fds: [{metrics: [process_open_fds]}]

@@ -11,7 +11,6 @@ import io.quorumwatch.config.UserProfile;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Explains conditions that are unknown because a metric or a log is missing. */
@@ -44,12 +43,13 @@ final class MissingInputs {
             reason = "no signal " + String.join(" and ", names);
             remedy = supply(plan, names);
         }
+        String declared = plan.text().blindSpot(key, verdict.subject());
         return new BlindSpot(
                 plan.watched(),
                 verdict.subject(),
                 List.of(key),
                 reason,
-                Objects.requireNonNullElse(plan.text().blindSpot(key, verdict.subject()), remedy));
+                declared == null || declared.equals("none") ? remedy : declared);
     }
 
     private static String supply(WatchPlan plan, List<String> signals) {
