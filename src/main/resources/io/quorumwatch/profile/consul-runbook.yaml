@@ -49,7 +49,8 @@ remedies:
   member-stopped.removed:
     - step:
         - >-
-          {member} was removed from the Raft configuration. If it was retired, take it out of the agent's configuration. Autopilot also
+          {member} was removed from the Raft configuration. If it was retired, take it out of the agent's configuration or, if it was
+          discovered, set the parameter committee-size to {detail.votes}. Autopilot also
           removes a server that has failed, and adds it again when it returns; in that case, {start}.
         - *rejoin-age
   member-never-joined: &join >-

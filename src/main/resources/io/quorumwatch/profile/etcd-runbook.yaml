@@ -271,7 +271,8 @@ remedies:
   member-stopped.removed:
     - if: [healthy-majority]
       backup: >-
-        Take {member} out of the agent's configuration. To add it back instead, first point etcdctl at {detail.healthy_member} and take a
+        Take {member} out of the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
+        To add it back instead, first point etcdctl at {detail.healthy_member} and take a
         backup with `etcdctl snapshot save backup-$(date +%s).db`.
       # A new voter that fails to start can cost the quorum; a learner cannot.
       destructive: >-
@@ -279,7 +280,7 @@ remedies:
         empty data directory and the printed settings. Repeat `etcdctl member promote ID` until it succeeds, before you add another member.
     - >-
       {member} is no longer a member and cannot rejoin with its old data. If that was intended, take it out of the agent's
-      configuration. Otherwise keep its data directory. To add it back, as after --force-new-cluster,
+      configuration or, if it was discovered, set the parameter committee-size to {detail.votes}. Otherwise keep its data directory. To add it back, as after --force-new-cluster,
       first finish adding any other member: start it and repeat `etcdctl member promote ID` until it
       succeeds. Only when `etcdctl endpoint health --cluster` succeeds, run `etcdctl member add {member} --learner --peer-urls=PEER_URL`,
       start it on a new data directory with the printed settings, and promote it too.

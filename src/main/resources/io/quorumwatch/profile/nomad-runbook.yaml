@@ -42,7 +42,8 @@ remedies:
       step: [*sides, *majority]
     - step: [*sides, "Do not restart any server, because that does not reconnect them.", "If they are connected, check every disk (`df`): a leader that cannot write steps down."]
   member-stopped.removed: >-
-    {member} was removed from the Raft configuration. If it was retired, take it out of the agent's configuration. Autopilot also removes a
+    {member} was removed from the Raft configuration. If it was retired, take it out of the agent's configuration or, if it was discovered,
+    set the parameter committee-size to {detail.votes}. Autopilot also removes a
     server that has failed, and adds it again when it returns; in that case, {start}.
   member-never-joined: &join >-
     Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. Only if `nomad server members` does not list it as alive

@@ -3,6 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import static io.quorumwatch.desk.evidence.Fact.time;
 
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -92,6 +93,14 @@ final class AbsenceDiagnosis implements Diagnosis {
             supporting.add(
                     new Fact(Truth.TRUE, () -> name + " was removed from the cluster: the leader no longer lists it"));
         }
+        boolean voter = !file.state().membership().listed()
+                || file.state().membership().voters().contains(name);
+        // A restarted agent does not know the id of a lost voter, so it cannot show the removal.
+        boolean mayBeLost = !voter
+                && member.inCommittee()
+                && file.plan().cluster().discover() != null
+                && file.plan().catalogue().topology() != Topology.EXTERNAL;
+        String unconfirmed = mayBeLost && !kept ? "member-stopped.unlisted" : "member-stopped.unconfirmed";
         return new Hypothesis(
                 Cause.MEMBER_STOPPED,
                 name,
@@ -103,15 +112,11 @@ final class AbsenceDiagnosis implements Diagnosis {
                 () -> Step.of(
                                 removed == Truth.TRUE
                                         ? "member-stopped.removed"
-                                        : kept || !member.everStarted()
-                                                ? "member-stopped.unconfirmed"
-                                                : Cause.MEMBER_STOPPED,
+                                        : kept || !member.everStarted() ? unconfirmed : Cause.MEMBER_STOPPED,
                                 member)
+                        .with("votes", file.state().membership().votes())
                         .with("maybe_removed", removed == Truth.UNKNOWN)
-                        .with(
-                                "voter",
-                                !file.state().membership().listed()
-                                        || file.state().membership().voters().contains(name)));
+                        .with("voter", voter));
     }
 
     private static Fact runsElsewhere(CaseFile file, MemberCase member) {

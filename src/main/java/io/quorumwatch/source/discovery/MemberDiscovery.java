@@ -76,7 +76,8 @@ public final class MemberDiscovery extends VerticleBase {
     private final Set<String> unanswered = new HashSet<>();
 
     /** Sources outlive a reload that leaves what they depend on as it was, and so does what they have found. */
-    private record Watched(ClusterConfig cluster, MemberTerms terms, ClusterSources sources, String key) {}
+    private record Watched(
+            ClusterConfig cluster, MemberTerms terms, ClusterSources sources, String key, String stableKey) {}
 
     /**
      * @param terms what the profile of a cluster says about its members
@@ -134,11 +135,14 @@ public final class MemberDiscovery extends VerticleBase {
             Promise<AgentConfig> promise = Promise.promise();
             first = promise;
             Set<String> gone = new HashSet<>(clusters.keySet());
+            Map<String, Long> sharing = config.clusters().stream()
+                    .filter(cluster -> cluster.discover() != null)
+                    .collect(Collectors.groupingBy(RosterStore::stableKey, Collectors.counting()));
             for (ClusterConfig cluster : config.clusters()) {
                 merged.put(cluster.name(), cluster);
                 if (cluster.discover() != null) {
                     gone.remove(cluster.name());
-                    if (watch(cluster, cluster.discover())) {
+                    if (watch(cluster, cluster.discover(), sharing)) {
                         changed.add(cluster.name());
                     } else {
                         merged.put(cluster.name(), previous.getOrDefault(cluster.name(), cluster));
@@ -176,10 +180,13 @@ public final class MemberDiscovery extends VerticleBase {
                     return;
                 }
                 Roster roster = watched.sources().roster();
-                if (roster.accept(scrape.member(), watched.terms().reports().apply(scrape, reading))) {
+                MemberReport report = watched.terms().reports().apply(scrape, reading);
+                boolean differs = roster.accept(scrape.member(), report);
+                boolean failing = !reading.extra() && roster.countFailure(scrape.member(), report);
+                if (differs || failing) {
                     context.runOnContext(unused -> {
                         sourcesChanged(name);
-                        if (!reading.seen() && roster.isListed(scrape.member())) {
+                        if ((failing || !reading.seen()) && roster.isListed(scrape.member())) {
                             // A removed member exits, and the next probe would be too late to prevent an alert.
                             vertx.eventBus().send(Addresses.refresh(name), null);
                         }
@@ -220,16 +227,18 @@ public final class MemberDiscovery extends VerticleBase {
     }
 
     /** Starts or keeps the cluster's sources, and returns whether its members must be merged again. */
-    private boolean watch(ClusterConfig cluster, DiscoverConfig config) {
+    private boolean watch(ClusterConfig cluster, DiscoverConfig config, Map<String, Long> sharing) {
         String name = cluster.name();
         MemberTerms memberTerms = terms.apply(cluster);
         String key = RosterStore.key(cluster);
+        String stableKey =
+                sharing.getOrDefault(RosterStore.stableKey(cluster), 0L) > 1 ? key : RosterStore.stableKey(cluster);
         Watched before = clusters.get(name);
         if (before != null
                 && config.equals(before.cluster().discover())
                 && before.terms().readsTargetsAs(memberTerms)
                 && key.equals(before.key())) {
-            clusters.put(name, new Watched(cluster, memberTerms, before.sources(), key));
+            clusters.put(name, new Watched(cluster, memberTerms, before.sources(), key, stableKey));
             return !cluster.equals(before.cluster());
         }
         forget(name);
@@ -242,10 +251,10 @@ public final class MemberDiscovery extends VerticleBase {
                 listings,
                 clock,
                 () -> sourcesChanged(name));
-        clusters.put(name, new Watched(cluster, memberTerms, sources, key));
+        clusters.put(name, new Watched(cluster, memberTerms, sources, key, stableKey));
         sources.start();
         unanswered.add(name);
-        context.executeBlocking(() -> rosters.load(key)).onSuccess(sources::restore);
+        context.executeBlocking(() -> rosters.load(key, stableKey)).onSuccess(sources::restore);
         return true;
     }
 
@@ -303,7 +312,11 @@ public final class MemberDiscovery extends VerticleBase {
             Watched watched = Objects.requireNonNull(clusters.get(name));
             Found all = watched.sources().resolve(watched.cluster(), watched.terms());
             Roster.State state = watched.sources().roster().state();
-            context.executeBlocking(() -> rosters.save(watched.key(), state))
+            context.executeBlocking(() -> {
+                        boolean saved = rosters.save(watched.key(), state);
+                        var unused = rosters.save(watched.stableKey(), state);
+                        return saved;
+                    })
                     .onSuccess(saved -> send(saved ? List.of(watched) : List.of()));
             tell(name, problems.now(name, all.problems()));
             ClusterConfig next = watched.cluster().withMembers(all.members());

@@ -1,11 +1,14 @@
 package io.quorumwatch.source.discovery;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.source.discovery.Losses.Failure;
 import io.quorumwatch.source.discovery.MemberReport.Listed;
 import java.net.URI;
 import java.util.ArrayList;
@@ -24,30 +27,49 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which members of one cluster are watched. The sources supply addresses; the cluster's member list, or else
  * {@code committee-size}, says who belongs. A voter that leaves its source therefore stays until the cluster can do without it. Pure;
- * only {@link #accept} may be called from other threads.
+ * only {@link #accept} and {@link #countFailure} may be called from other threads.
  */
 final class Roster {
 
-    /** What survives a restart: the last member list, the discovered members, and the ids by fingerprint of the address. */
-    record State(List<Listed> list, List<Stored> members, Map<String, String> ids) {
-        static final State EMPTY = new State(List.of(), List.of(), Map.of());
+    /** What survives a restart: the last member list, the discovered members, the ids by fingerprint of the address, and the failed voters. */
+    record State(
+            List<Listed> list,
+            List<Stored> members,
+            Map<String, String> ids,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Failure> failures) {
+        static final State EMPTY = new State(List.of(), List.of(), Map.of(), List.of());
     }
 
     record Stored(String name, String role, URI url) {}
 
+    /** A member that is removed on purpose also fails a scrape or two, before the list is read again. */
+    private static final int FAILED_SCRAPES = 3;
+
+    private final Map<String, Integer> failedScrapes = new ConcurrentHashMap<>();
+    private final Losses losses = new Losses();
     private final Map<String, MemberReport> reports = new ConcurrentHashMap<>();
     private final Map<String, String> ids = new HashMap<>();
     private List<Listed> list = List.of();
     private List<MemberConfig> discovered = List.of();
-    private Set<String> watched = Set.of();
+    private List<MemberConfig> watched = List.of();
     private boolean listConfirmed;
     private boolean incomplete = true;
 
     /** Adds what an earlier run or another agent knew. What this agent has seen itself takes precedence. */
     void restore(State state, DiscoverConfig config) {
         AllowedHosts allowed = config.memberList();
-        list = listConfirmed || state.list().isEmpty() ? list : state.list();
+        if (!listConfirmed && !state.list().isEmpty()) {
+            list = state.list();
+            losses.settle(list, id -> true, Long.MAX_VALUE);
+        }
         state.ids().forEach(ids::putIfAbsent);
+        for (Failure failure : state.failures()) {
+            if (!listConfirmed || !lists(state.list(), failure.voter().id())) {
+                // An agent that has handed the cluster over still has its last reports.
+                reports.values().removeIf(report -> failure.voter().id().equals(report.id()));
+                losses.add(failure);
+            }
+        }
         List<MemberConfig> stored = state.members().stream()
                 .filter(each -> allowed == null || allowed.covers(String.valueOf(UrlHost.host(each.url()))))
                 .filter(each -> !config.access().speaksTls()
@@ -64,12 +86,27 @@ final class Roster {
                 .filter(member -> String.valueOf(member.metrics()).equals(member.displayUrl()))
                 .map(member -> new Stored(member.name(), member.role(), Objects.requireNonNull(member.metrics())))
                 .toList();
-        return new State(list, members, Map.copyOf(ids));
+        return new State(list, members, Map.copyOf(ids), losses.failures());
     }
 
     /** Returns whether the report differs from the member's previous one. */
     boolean accept(MemberConfig member, MemberReport report) {
         return !report.equals(reports.put(key(member), report));
+    }
+
+    /**
+     * Counts a regular scrape, and returns whether it is one of the first that show the member down or without a leader. Scrapes during an
+     * election do not count until the new leader shows its list, because the old one may have left on purpose.
+     */
+    boolean countFailure(MemberConfig member, MemberReport report) {
+        if (report.hasLeader()) {
+            failedScrapes.remove(key(member));
+            return false;
+        }
+        boolean electing = reports.values().stream()
+                        .noneMatch(each -> each.leads() && !each.list().isEmpty())
+                && 2 * reports.values().stream().filter(MemberReport::up).count() > reports.size();
+        return !electing && failedScrapes.merge(key(member), 1, Integer::sum) <= FAILED_SCRAPES;
     }
 
     /** Whether other agents can rely on {@link #state}: a list that was only restored may be out of date. */
@@ -89,9 +126,12 @@ final class Roster {
     /** The members to watch, given what the sources return now. */
     Found resolve(ClusterConfig cluster, MemberTerms terms, List<Found> sources) {
         Found present = MemberMerge.of(cluster.members(), sources);
+        losses.add(list, this::hasFailed);
         learn(keys(present.members()));
-        long votes = list.isEmpty() ? cluster.parameters().committeeSize(0) : voters(list);
-        List<MemberConfig> absent = absentVoters(present.members(), terms, votes);
+        losses.settle(list, this::isHealthy, cluster.parameters().committeeSize(Integer.MAX_VALUE));
+        List<Listed> expected = losses.addedTo(list);
+        long votes = list.isEmpty() ? cluster.parameters().committeeSize(0) : voters(expected);
+        List<MemberConfig> absent = absentVoters(present.members(), terms, expected, votes);
         Found all = MemberMerge.of(cluster.members(), List.of(present, new Found(absent, List.of())));
         discovered =
                 all.members().subList(cluster.members().size(), all.members().size());
@@ -103,20 +143,35 @@ final class Roster {
                 known.add(key(member));
                 return isDown(member) && id(member) == null;
             });
-            all = withSeeds(listed.of(list, all), all.members());
+            all = withSeeds(listed.of(expected, all), all.members());
         }
-        watched = keys(all.members());
-        ids.keySet().removeIf(key -> !known.contains(key) && !watched.contains(key));
-        reports.keySet().removeIf(key -> !known.contains(key) && !watched.contains(key));
+        watched = all.members();
+        known.addAll(keys(watched));
+        Stream.of(ids, reports, failedScrapes).forEach(map -> map.keySet().retainAll(known));
         incomplete = !absent.isEmpty()
                 || watched.size() < Math.max(1, votes)
                 || all.members().stream().anyMatch(this::isDown);
         return all;
     }
 
+    private boolean hasFailed(Listed voter) {
+        return !failedScrapes.isEmpty()
+                && watched.stream()
+                        .anyMatch(member -> failedScrapes.getOrDefault(key(member), 0) >= FAILED_SCRAPES
+                                && (voter.id().equals(id(member))
+                                        || voter.name().equals(member.name())));
+    }
+
+    private boolean isHealthy(String id) {
+        return watched.stream()
+                .map(member -> reports.getOrDefault(key(member), MemberReport.DOWN))
+                .anyMatch(report -> report.hasLeader() && id.equals(report.id()));
+    }
+
     private void learn(Set<String> present) {
         Map<String, MemberReport> up = new HashMap<>(reports);
-        up.entrySet().removeIf(each -> each.getValue().id() == null || !watched.contains(each.getKey()));
+        up.keySet().retainAll(keys(watched));
+        up.values().removeIf(report -> report.id() == null);
         Set<String> absent = keys(discovered);
         absent.removeAll(present);
         // The address of an absent voter may have gone to another process, which does not make that voter present.
@@ -131,6 +186,8 @@ final class Roster {
                         .thenComparing(MemberReport::leads)
                         .thenComparing(report -> report.list().equals(list)))
                 .ifPresent(report -> {
+                    // Nothing shows that a voter was healthy if it was removed while no agent ran.
+                    losses.add(list, voter -> !listConfirmed && !lists(report.list(), voter.id()));
                     list = report.list();
                     listConfirmed = true;
                 });
@@ -143,7 +200,8 @@ final class Roster {
         return lists(report.list(), report.id()) && (list.isEmpty() || (report.hasLeader() && (continues || rebuilt)));
     }
 
-    private List<MemberConfig> absentVoters(List<MemberConfig> present, MemberTerms terms, long votes) {
+    private List<MemberConfig> absentVoters(
+            List<MemberConfig> present, MemberTerms terms, List<Listed> expected, long votes) {
         List<MemberConfig> absent = new ArrayList<>();
         long counted = present.stream()
                 .filter(member -> terms.voters().contains(member.role()))
@@ -160,7 +218,7 @@ final class Roster {
                     .anyMatch(other -> other.name().equals(member.name()) || (id != null && id.equals(id(other))));
             boolean votesStill = (id == null || list.isEmpty())
                     ? terms.voters().contains(member.role()) && counted + absent.size() < votes
-                    : list.stream().anyMatch(entry -> entry.id().equals(id) && !entry.learner());
+                    : votes(expected, id);
             if (votesStill && !replaced) {
                 absent.add(member);
             }
@@ -189,11 +247,15 @@ final class Roster {
         return ids.get(key(member));
     }
 
-    private static boolean lists(List<Listed> list, @Nullable String id) {
+    static boolean votes(List<Listed> list, String id) {
+        return list.stream().anyMatch(entry -> entry.id().equals(id) && !entry.learner());
+    }
+
+    static boolean lists(List<Listed> list, @Nullable String id) {
         return list.stream().anyMatch(entry -> entry.id().equals(id));
     }
 
-    private static long voters(List<Listed> list) {
+    static long voters(List<Listed> list) {
         return list.stream().filter(entry -> !entry.learner()).count();
     }
 

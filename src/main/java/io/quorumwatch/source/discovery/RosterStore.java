@@ -9,7 +9,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.disk.DurableFiles;
 import io.quorumwatch.disk.FormatVersion;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,16 +47,49 @@ final class RosterStore {
         directory = journal == null ? null : journal.resolve("rosters");
     }
 
-    /** Identifies a roster by where its members come from, so that it survives a rename and is not applied to another cluster. */
+    /** Identifies a roster by where its members come from, so that it survives a rename. It names files and fleet messages, so the text must not change. */
     static String key(ClusterConfig cluster) {
         DiscoverConfig discover = Objects.requireNonNull(cluster.discover());
-        List<?> seeds = discover.memberList() == null
-                ? List.of()
-                : cluster.members().stream().map(MemberConfig::address).toList();
-        String source = discover.kubernetes() != null
-                ? cluster.profile() + discover.kubernetes()
-                : cluster.profile() + discover.fileSd() + discover.dnsName() + discover.dnsPort() + seeds;
+        KubernetesConfig pods = discover.kubernetes();
+        return uuid(cluster.profile()
+                + (pods == null
+                        ? discover.fileSd()
+                                + String.valueOf(discover.dnsName())
+                                + discover.dnsPort()
+                                + seeds(cluster).map(MemberConfig::address).toList()
+                        : "KubernetesConfig[namespace=" + pods.namespace() + ", selector=" + pods.selector() + ", port="
+                                + pods.port()
+                                + ", host=" + pods.host() + ", scheme=" + pods.scheme() + ", path=" + pods.path()
+                                + ", kubeconfig=" + pods.kubeconfig()
+                                + ", context=" + pods.context() + "]"));
+    }
+
+    /** Like {@link #key}, but without ports, schemes, paths and the order of the addresses. Clusters on the same hosts can share it. */
+    static String stableKey(ClusterConfig cluster) {
+        DiscoverConfig discover = Objects.requireNonNull(cluster.discover());
+        KubernetesConfig pods = discover.kubernetes();
+        Stream<String> hosts = seeds(cluster)
+                .flatMap(seed -> Stream.ofNullable(seed.metrics()))
+                .map(url -> String.valueOf(UrlHost.host(url)));
+        return uuid(cluster.profile() + " "
+                + (pods == null
+                        ? discover.fileSd() + " " + discover.dnsName() + " "
+                                + hosts.sorted().toList()
+                        : pods.pods() + " " + pods.kubeconfig()));
+    }
+
+    private static Stream<MemberConfig> seeds(ClusterConfig cluster) {
+        return Objects.requireNonNull(cluster.discover()).memberList() == null
+                ? Stream.empty()
+                : cluster.members().stream();
+    }
+
+    private static String uuid(String source) {
         return UUID.nameUUIDFromBytes(source.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    Roster.State load(String key, String stableKey) {
+        return load(load(key).equals(Roster.State.EMPTY) ? stableKey : key);
     }
 
     Roster.State load(String key) {
@@ -112,8 +148,8 @@ final class RosterStore {
     Map<String, Roster.State> receive(Buffer message, boolean authenticated, Set<String> watched) throws IOException {
         Map<String, Roster.State> rosters =
                 JSON.readerForMapOf(Roster.State.class).readValue(message.getBytes());
-        rosters.replaceAll(
-                (key, state) -> authenticated ? state : new Roster.State(state.list(), List.of(), state.ids()));
+        rosters.replaceAll((key, state) ->
+                authenticated ? state : new Roster.State(state.list(), List.of(), state.ids(), state.failures()));
         rosters.forEach((key, state) -> {
             var unused = key.matches("[0-9a-f-]{36}") && !watched.contains(key) && save(key, state);
         });

@@ -244,7 +244,12 @@ remedies:
   voter-unwatched: >-
     Add {detail.voters} to the members of {cluster} in the agent's configuration, or follow the member list with `discover.member-list`.
     If you leave voters out on purpose, set the parameter committee-size.
-  member-stopped.removed: Take {member} out of the agent's configuration, because it is no longer in the {term:cluster}.
+  member-stopped.removed: >-
+    {member} is no longer in the {term:cluster}. If it failed, add it again or replace it. To accept the smaller {term:cluster}, take it out of
+    the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
+  member-stopped.unlisted: >-
+    {member} is not running, and is not a voter of the {term:cluster}. If it is new, start it. If it failed and was removed, bring it back
+    or replace it. To accept the smaller {term:cluster}, set the parameter committee-size to {detail.votes}.
   member-restarted.rejecting: >-
     {member} is running again, but rejects the credentials that it accepted before. It may not have caught up with its peers yet.
     If that lasts, check that it has a {term:leader} and kept its data.

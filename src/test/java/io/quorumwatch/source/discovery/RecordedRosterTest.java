@@ -32,9 +32,20 @@ class RecordedRosterTest {
         RecordedScrapes.play(directory, recorded, (scrape, reading) -> {
             MemberReport report = terms.reports().apply(scrape, reading);
             var unusedChange = roster.accept(scrape.member(), report);
+            var unusedFailure = !reading.extra() && roster.countFailure(scrape.member(), report);
             var unusedMembers = roster.resolve(cluster, terms, List.of());
         });
         return roster.resolve(cluster, terms, List.of()).members();
+    }
+
+    @Test
+    void aServerThatAutopilotRemovedStaysUnlessTheSmallerClusterIsAccepted() throws Exception {
+        assertThat(watchedAfter("consul/member-list-dead-server", ""))
+                .extracting(MemberConfig::name)
+                .containsExactly("consul-1", "consul-2", "consul-3");
+        assertThat(watchedAfter("consul/member-list-dead-server", ", parameters: {committee-size: 2}"))
+                .extracting(MemberConfig::name)
+                .containsExactly("consul-2", "consul-3");
     }
 
     @Test

@@ -32,7 +32,7 @@ class ReleasedRostersTest {
                 .findFirst()
                 .orElseThrow();
 
-        Roster.State stored = new RosterStore(RELEASE).load(RosterStore.key(cluster));
+        Roster.State stored = new RosterStore(RELEASE).load(RosterStore.key(cluster), RosterStore.stableKey(cluster));
         Roster roster = new Roster();
         roster.restore(stored, Objects.requireNonNull(cluster.discover()));
         Found found = roster.resolve(cluster, MemberLists.terms(Profiles.load(), cluster), List.of());

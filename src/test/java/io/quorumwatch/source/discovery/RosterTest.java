@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,7 @@ class RosterTest {
     private static final String FOLLOWING =
             "members: ['10.0.0.1:2379'], discover: {member-list: {allow: [10.0.0.0/24]}}";
     private static final String DNS = "discover: {dns: {name: kv.internal}}";
+    private static final MemberTerms TERMS = MemberLists.terms(Profiles.load(), cluster(FOLLOWING));
 
     private final Set<Integer> voters = new TreeSet<>(Set.of(1, 2, 3));
     private final Set<Integer> dead = new HashSet<>();
@@ -83,30 +86,36 @@ class RosterTest {
                         MemberConfig.Access.PLAIN,
                         null))
                 .toList();
-        found = roster.resolve(
-                cluster, MemberLists.terms(Profiles.load(), cluster), List.of(new Found(records, List.of())));
+        found = roster.resolve(cluster, TERMS, List.of(new Found(records, List.of())));
         return found.members().stream().map(MemberConfig::name).toList();
     }
 
     private List<String> scrape() {
-        for (int round = 0; round < 3; round++) {
+        for (int round = 0; round < 4; round++) {
             var unused = resolve();
             boolean quorum =
                     voters.stream().filter(node -> !dead.contains(node)).count() > voters.size() / 2;
             List<Listed> list =
                     showsList ? voters.stream().map(RosterTest::entry).toList() : List.of();
+            int leader = voters.stream()
+                    .filter(node -> quorum && !dead.contains(node))
+                    .findFirst()
+                    .orElse(0);
             for (MemberConfig member : found.members()) {
                 boolean up = voters.contains(node(member)) && !dead.contains(node(member));
                 report(
                         member,
-                        up ? new MemberReport(true, "id" + node(member), false, quorum, list) : MemberReport.DOWN);
+                        up
+                                ? new MemberReport(true, "id" + node(member), node(member) == leader, quorum, list)
+                                : MemberReport.DOWN);
             }
         }
         return resolve();
     }
 
     private void report(MemberConfig member, MemberReport report) {
-        var unused = roster.accept(member, report);
+        var unusedChange = roster.accept(member, report);
+        var unusedFailure = roster.countFailure(member, report);
     }
 
     private void restartAgent() {
@@ -131,39 +140,139 @@ class RosterTest {
         return Seeds.first(20);
     }
 
+    /** A loss is never forgotten, and nothing else is remembered. The model is the size that each dead node waits for. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void watchesExactlyTheVotersThroughReplacementsOutagesAndRestarts(int seed) {
+    void watchesExactlyTheVotersAndTheLostOnesThroughReplacementsOutagesAndRestarts(int seed) {
         Random random = new Random(seed);
         if (seed % 2 == 0) {
             discoverByDns("");
         }
         var unused = scrape();
-        for (int next = 4; next < 30; next++) {
+        Map<Integer, Integer> awaited = new HashMap<>();
+        for (int next = 4; next < 50; next++) {
             Integer any = new ArrayList<>(voters).get(random.nextInt(voters.size()));
             boolean quorum =
-                    voters.stream().filter(node -> !dead.contains(node)).count() > voters.size() / 2 + 1;
-            switch (random.nextInt(5)) {
-                case 0 -> dieAndLeaveDns(any);
-                case 1 -> dead.clear();
-                case 2 -> restartAgent();
-                case 3 -> {
+                    voters.stream().filter(node -> !dead.contains(node)).count() > voters.size() / 2;
+            switch (random.nextInt(7)) {
+                case 0, 1 -> {
+                    awaited.putIfAbsent(any, awaited.values().stream().reduce(voters.size(), Math::max));
+                    dieAndLeaveDns(any);
+                }
+                case 2 -> {
+                    dead.removeAll(voters);
+                    inDns.addAll(seed % 2 == 0 ? voters : Set.of());
+                    awaited.keySet().removeAll(voters);
+                }
+                case 3 -> restartAgent();
+                case 4 -> {
                     if (quorum) {
                         voters.add(next);
                         inDns.addAll(seed % 2 == 0 ? List.of(next) : List.of());
                     }
                 }
                 default -> {
-                    if (quorum && voters.size() > 2) {
+                    long left = voters.stream()
+                            .filter(node -> !dead.contains(node) && !node.equals(any))
+                            .count();
+                    if (quorum && voters.size() > 2 && left > (voters.size() - 1) / 2) {
                         voters.remove(any);
                         inDns.remove(any);
                     }
                 }
             }
+            awaited.entrySet().removeIf(each -> !voters.contains(each.getKey()) && voters.size() >= each.getValue());
             assertThat(scrape())
-                    .containsExactlyInAnyOrderElementsOf(
-                            voters.stream().map(node -> "m" + node).toList());
+                    .containsExactlyInAnyOrderElementsOf(Stream.concat(voters.stream(), awaited.keySet().stream())
+                            .distinct()
+                            .map(node -> "m" + node)
+                            .toList());
         }
+    }
+
+    private void loseThirdVoter() {
+        var unused = scrape();
+        dieAndLeaveDns(3);
+        unused = scrape();
+        voters.remove(3);
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+    }
+
+    @Test
+    void aLossLastsUntilCommitteeSizeAcceptsIt() {
+        loseThirdVoter();
+        cluster = cluster(FOLLOWING + ", parameters: {committee-size: 3}");
+        restartAgent();
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+        cluster = cluster(FOLLOWING + ", parameters: {committee-size: 2}");
+        assertThat(resolve()).containsExactly("m1", "m2");
+    }
+
+    @Test
+    void aVoterThatWasRemovedWhileNoAgentRanIsLost() {
+        var unused = scrape();
+        restartAgent();
+        voters.remove(3);
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+    }
+
+    @Test
+    void anIsolatedVoterIsLostButALeaderThatLeavesIsNot() {
+        voters.add(4);
+        var unused = scrape();
+        List<MemberConfig> members = found.members();
+        for (int round = 0; round < 10; round++) {
+            members.forEach(
+                    member -> report(member, new MemberReport(true, "id" + node(member), false, false, List.of())));
+            unused = resolve();
+        }
+        report(members.get(0), new MemberReport(true, "id1", true, true, List.of()));
+        for (int round = 0; round < 3; round++) {
+            report(members.get(3), MemberReport.DOWN);
+        }
+        voters.remove(4);
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+
+        for (int round = 0; round < 3; round++) {
+            report(members.get(2), new MemberReport(true, "id3", false, false, List.of()));
+        }
+        voters.remove(3);
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+    }
+
+    @Test
+    void anAgentThatTakesTheClusterBackLearnsOfALoss() throws IOException {
+        var unused = scrape();
+        Roster first = roster;
+        restartAgent();
+        loseThirdVoter();
+        Roster.State shared = new RosterStore(null)
+                .receive(RosterStore.encode(Map.of("a", roster.state())), false, Set.of())
+                .get("a");
+        roster = first;
+        roster.restore(shared, Objects.requireNonNull(cluster.discover()));
+        assertThat(scrape()).containsExactly("m1", "m2", "m3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            discover: {dns: {name: a, type: A, port: PORT}}
+            discover: {kubernetes: {namespace: a, selector: a=b, port: PORT}}
+            members: ['10.0.0.1:PORT'], discover: {member-list: {allow: [10.0.0.0/24]}}
+            """)
+    void aChangedPortKeepsTheRosterAndAnotherSourceDoesNot(String keys) {
+        loseThirdVoter();
+        ClusterConfig before = cluster(keys.replace("PORT", "1"));
+        ClusterConfig after = cluster(keys.replace("PORT", "2"));
+        ClusterConfig other =
+                cluster(keys.replace("PORT", "1").replace(": a,", ": b,").replace("0.1:", "0.2:"));
+        var unused = new RosterStore(journal).save(RosterStore.stableKey(before), roster.state());
+
+        RosterStore store = new RosterStore(journal);
+        assertThat(store.load(RosterStore.key(after), RosterStore.stableKey(after)))
+                .isEqualTo(roster.state());
+        assertThat(store.load(RosterStore.key(other), RosterStore.stableKey(other)))
+                .isEqualTo(Roster.State.EMPTY);
     }
 
     @Test
@@ -182,7 +291,7 @@ class RosterTest {
     void triesTheConfiguredAddressAgainIfAStoredListLeadsNowhere() {
         cluster = cluster(FOLLOWING.replace("10.0.0.1:", "10.0.0.9:"));
         roster.restore(
-                new Roster.State(List.of(entry(1), entry(2), entry(3)), List.of(), Map.of()),
+                new Roster.State(List.of(entry(1), entry(2), entry(3)), List.of(), Map.of(), List.of()),
                 Objects.requireNonNull(cluster.discover()));
         voters.clear();
         voters.addAll(List.of(7, 8, 9));
