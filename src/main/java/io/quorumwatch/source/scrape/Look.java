@@ -118,74 +118,29 @@ public record Look(
 
     /** A copy that carries the given probe. */
     public Look withProbe(@Nullable ProbeResult latest) {
-        return new Look(
-                watched,
-                member,
-                askedAt,
-                answeredAt,
-                failure,
-                error,
-                page,
-                extra,
-                body,
-                latest,
-                responses,
-                explanation,
-                checks);
+        return with(latest, responses, explanation, checks);
     }
 
     /** A copy that carries the given responses. */
     public Look withResponses(Map<String, JsonResponse> others) {
-        return new Look(
-                watched,
-                member,
-                askedAt,
-                answeredAt,
-                failure,
-                error,
-                page,
-                extra,
-                body,
-                probe,
-                others,
-                explanation,
-                checks);
+        return with(probe, others, explanation, checks);
     }
 
     Look withExplanation(@Nullable String text) {
-        return new Look(
-                watched,
-                member,
-                askedAt,
-                answeredAt,
-                failure,
-                error,
-                page,
-                extra,
-                body,
-                probe,
-                responses,
-                text,
-                checks);
+        return with(probe, responses, text, checks);
     }
 
     /** A copy that carries the given checks. */
     public Look withChecks(List<ClientCheck> latest) {
-        return latest.equals(checks)
-                ? this
-                : new Look(
-                        watched,
-                        member,
-                        askedAt,
-                        answeredAt,
-                        failure,
-                        error,
-                        page,
-                        extra,
-                        body,
-                        probe,
-                        responses,
-                        explanation,
-                        latest);
+        return latest.equals(checks) ? this : with(probe, responses, explanation, latest);
+    }
+
+    private Look with(
+            @Nullable ProbeResult probed,
+            Map<String, JsonResponse> json,
+            @Nullable String text,
+            List<ClientCheck> checked) {
+        return new Look(
+                watched, member, askedAt, answeredAt, failure, error, page, extra, body, probed, json, text, checked);
     }
 }
