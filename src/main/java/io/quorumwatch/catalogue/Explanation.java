@@ -1,13 +1,21 @@
 package io.quorumwatch.catalogue;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.yaml.snakeyaml.Yaml;
 
 /**
  * What is true when a condition is, in full sentences for people who read them in an alert or in the runbook. Limits stand in the text by
  * their keys, so that no sentence can name another number than the one that is judged by.
  */
 public final class Explanation {
+
+    private static final Map<String, String> DESCRIPTIONS = load();
 
     private Explanation() {}
 
@@ -24,223 +32,14 @@ public final class Explanation {
     }
 
     static String template(Condition condition) {
-        return switch (condition) {
-            case LEADER_ABSENT ->
-                "A majority of the {term:cluster} is reachable, no {term:member} reports being the "
-                        + "{term:leader}, and nothing is being committed.";
-            case LEADER_MULTIPLE ->
-                "Two or more {term:members} report being the {term:leader}. If they could reach each other, "
-                        + "this would resolve within one election timeout.";
-            case LEADER_CHURN ->
-                "The number of {term:leader} changes in the last 15 minutes is above {leader-changes}.";
-            case ELECTION_FRUITLESS ->
-                "At least {fruitless-elections} elections have started, and there has been no {term:leader} "
-                        + "for three election timeouts.";
-            case ELECTOR_ABSENT ->
-                "No {term:member} is the Elector. The current {term:leader} keeps serving, but it cannot be "
-                        + "replaced if it fails, and no {term:member} can join.";
-            case SPLIT_BRAIN_RISK ->
-                "Another {term:member} has taken over from a {term:leader} that was not seen to step down, and nothing stops both "
-                        + "from accepting writes. It pages if the former one does not respond, and warns if its port refuses connections.";
-            case ELECTOR_MULTIPLE ->
-                "Two or more {term:members} report being the Elector, and each may choose a different "
-                        + "{term:leader}.";
-            case BOND_MISSING ->
-                "A reachable {term:member} does not have all the {term:links} that it should have to "
-                        + "running {term:members}.";
-            case PARTITION ->
-                "The {term:members} are split into disconnected groups, or the {term:link} between two "
-                        + "reachable {term:members} is down.";
-            case BOND_FLAPPING -> "A {term:member} has lost {term:links} more than {bond-losses} times in 10 minutes.";
-            case QUORUM_LOST ->
-                "The largest group of connected voters is smaller than a majority. A {term:member} counts "
-                        + "as lost if neither the agent nor its peers can reach it, or if it does not rejoin after a "
-                        + "restart.";
-            case QUORUM_MARGIN ->
-                "The {term:cluster} has quorum, but cannot tolerate another failure. Do not restart a "
-                        + "running {term:member}.";
-            case VOTER_UNWATCHED ->
-                "The {term:cluster} lists a voter that is not in the agent's configuration, so its faults go unnoticed.";
-            case HISTORY_REWRITTEN ->
-                "A {term:member}'s {term:index} decreased without a restart, or {term:followers} were ahead "
-                        + "of their {term:leader} in {raft-readings} consecutive scrapes.";
-            case HISTORY_DIVERGING ->
-                "The {term:index} has advanced under two {term:leaders} since they were separated. When "
-                        + "they reconnect, the entries of one side are discarded.";
-            case HISTORY_LOST ->
-                "After a restart, the {term:leader} and a majority have a lower {term:index} than before. "
-                        + "They were started with empty data directories or restored from a snapshot. The condition "
-                        + "resolves when the old index is reached, or after 15 minutes; that does not mean that the "
-                        + "data is back.";
-            case MEMBER_LAGGING ->
-                "A {term:member} was more than {raft-lag-entries} entries behind the {term:leader} in "
-                        + "{raft-readings} consecutive scrapes, after correcting for the time between scrapes. It "
-                        + "pages only if the lag is growing.";
-            case CATCH_UP_STUCK ->
-                "A {term:member} is more than {raft-lag-entries} entries behind, and its {term:index} is "
-                        + "not advancing.";
-            case COMMIT_FROZEN ->
-                "There is a {term:leader} and pending work, but the {term:index} is not advancing on any "
-                        + "{term:member}.";
-            case PROPOSALS_FAILING -> "More than {proposals-failed-per-second} proposals per second are failing.";
-            case FSYNC_SLOW ->
-                "The 99th percentile of write-ahead log fsync latency is above {fsync-seconds} s. A slow "
-                        + "disk delays heartbeats and can cause elections.";
-            case BACKEND_COMMIT_SLOW ->
-                "The 99th percentile of backend commit latency is above {backend-commit-seconds} s.";
-            case PEER_ROUND_TRIP_SLOW ->
-                "The 99th percentile of the round-trip time to a peer is above {peer-round-trip-seconds} s.";
-            case DATABASE_QUOTA_LOW ->
-                "The database uses more than {database-share} of its quota. Writes are rejected once it "
-                        + "reaches the quota.";
-            case DATABASE_FULL ->
-                "A space alarm is armed, or the database was at its quota in {raft-readings} consecutive "
-                        + "scrapes. Writes fail until space is freed and the alarm is disarmed.";
-            case CORRUPTION_ALARM ->
-                "A consistency check found different data on one member. Writes fail until the alarm is disarmed.";
-            case REVISION_DIVERGED ->
-                "In {raft-readings} comparisons in a row, a member's revision did not match that of its peers for "
-                        + "the entries it had applied. Reads return different results depending on the member.";
-            case APPLY_STALLED ->
-                "A member's applied index is below its commit index and does not advance. Requests to it time out.";
-            case NO_SERVING_MEMBER ->
-                "Every running voter is stalled, has no leader, fails its health check or does not accept new connections.";
-            case MEMBER_NOT_SERVING ->
-                "A voter is cut off, stalled, lagging, silent or failing its health check. Unless it restarts, the "
-                        + "condition stays active until it has served for 30 seconds.";
-            case CONNECTIONS_FAILING -> "A member responds on the agent's existing connection, but not on a new one.";
-            case CLIENT_CHECK_FAILING ->
-                "A check is denied, locked, misconfigured, or fails while other clients write. It no longer detects outages.";
-            case CERTIFICATE_EXPIRING ->
-                "A member's TLS certificate expires in less than {certificate-warning-hours} hours. It pages "
-                        + "below {certificate-page-hours} hours. After expiry, new connections fail. The agent's client "
-                        + "certificate for that member also counts, but only warns.";
-            case QUORUM_WRITES_LOST ->
-                "Too few {term:followers} acknowledge the {term:leader}'s writes, so every write waits for "
-                        + "object storage and is slower.";
-            case OBJECT_STORAGE_BEHIND ->
-                "A committed write has waited more than {storage-delay-seconds} s to be uploaded. Until "
-                        + "then it exists only on the {term:members}, and the {term:leader} stops accepting writes "
-                        + "when its buffer is full.";
-            case ROUND_STALL -> "No round was finalized for {round-stall-limit}.";
-            case ROUND_SLOW ->
-                "For {slow-rounds} consecutive rounds, the 95th percentile of the time between rounds was "
-                        + "above {round-slow-limit}.";
-            case PARTICIPANTS_ZERO ->
-                "{empty-rounds} consecutive rounds were finalized without participants, although clients "
-                        + "are expected.";
-            case CLIENTS_MISSING ->
-                "The size of a {term:member}'s client registry differs from the expected-clients parameter.";
-            case SERVER_REGISTRY_INCOMPLETE ->
-                "A {term:member} reports more or fewer registered servers than the {term:cluster} has. If "
-                        + "there are more, a server is missing from the agent's configuration or an unexpected server "
-                        + "has registered.";
-            case CATALOG_SHIFT ->
-                "The discovery catalog differs from its usual size by more than {catalog-tolerance} peers. "
-                        + "It lists the peers of every service in the universe, so only the change is meaningful.";
-            case DISCOVERY_SLOW ->
-                "A {term:member} has found no peer 2 minutes after starting, or has logged that it could "
-                        + "not bootstrap the routing table.";
-            case ATTESTATION_EXPIRING ->
-                "A {term:member}'s ticket expires in less than {attestation-info-hours} hours. It pages "
-                        + "below {attestation-page-hours} hours, is marked urgent below {attestation-urgent-hours} "
-                        + "hours, and is critical below {attestation-critical-minutes} minutes.";
-            case ATTESTATION_REFUSED ->
-                "Peers have rejected a {term:member} at least {refusal-bursts} times since it last had all "
-                        + "its {term:links}.";
-            case MEMBER_DOWN -> "{failed-scrapes} consecutive scrapes of a {term:member} have failed.";
-            case MEMBER_BOOTING ->
-                "A {term:member} responds to scrapes but has not joined. It is still starting, cannot reach "
-                        + "its peers, or belongs to another {term:cluster}.";
-            case MEMBER_HUNG ->
-                "A {term:member} responds and reports {term:links}, but none of its replication counters is "
-                        + "advancing.";
-            case MEMBER_DEGRADED ->
-                "A {term:member} reports a degraded state. It still counts towards the size of a majority.";
-            case COMPONENT_AFFECTED ->
-                "A component in a {term:member}'s health check has the status affected. Components that are "
-                        + "only catching up with the chain are ignored.";
-            case MEMBER_UNREADY ->
-                "A {term:member} responds, but reports that it cannot serve requests. The incident quotes "
-                        + "its response.";
-            case DATA_DIVERGED ->
-                "A {term:member} has found batches that do not match its own, or a reorg that it cannot "
-                        + "recover from. It may still report itself healthy; do not rely on its responses.";
-            case SYNC_BEHIND ->
-                "A {term:member} is more than {sync-gap-blocks} blocks behind the chain head and serves "
-                        + "stale data.";
-            case LEAD_CHANGE_STUCK ->
-                "A {term:member} has not finished starting or draining as the {term:leader}. It accepts no "
-                        + "writes in the meantime.";
-            case CRASH_LOOP ->
-                "A {term:member} has started at least {crash-loop-starts-warning} times in 10 minutes. It "
-                        + "pages at {crash-loop-starts-page} starts in 30 minutes. Up to three restarts do not count if they "
-                        + "follow a logged shutdown or repair the {term:member}. Nor do up to five rolling restarts of all {term:members}.";
-            case RESOURCES_OUTSIDE_BASELINE ->
-                "CPU usage is above {committee-cpu-share} cores (committee server) or {client-cpu-share} "
-                        + "cores (client), or resident memory is outside {committee-memory-least-mb} to "
-                        + "{committee-memory-most-mb} MB (committee server), {aggregator-memory-least-mb} to "
-                        + "{aggregator-memory-most-mb} MB (aggregator) or {client-memory-least-mb} to "
-                        + "{client-memory-most-mb} MB (client).";
-            case TRAFFIC_OUTSIDE_BASELINE ->
-                "A {term:member} transfers more than {traffic-factor} times the expected bytes per round, "
-                        + "after allowing {traffic-heartbeat-bytes} bytes per second and peer for heartbeats. Check "
-                        + "that broadcast-bytes and expected-clients match the deployment.";
-            case MESSAGE_INVALID ->
-                "A block executes a message whose initiating log is missing, different or expired. That "
-                        + "block and all later ones are invalid until it is replaced. The incident identifies the "
-                        + "message.";
-            case CROSS_SAFETY_VIOLATED ->
-                "The protocol should have replaced the block before it became safe. Anything that depends "
-                        + "on it, such as a withdrawal, may be paid out incorrectly.";
-            case MESSAGE_UNDECLARED ->
-                "A transaction must declare the messages that it executes so that nodes can check them "
-                        + "first. The inbox contract should have rejected this one.";
-            case MESSAGE_UNVERIFIED ->
-                "A message has been unverified for more than {message-undecided-seconds} s. The source "
-                        + "chain's node is behind, unreachable, or no longer has the block.";
-            case MESSAGES_UNREAD ->
-                "Blocks older than {messages-unread-seconds} s have not been scanned for messages. The "
-                        + "chain's node is unreachable, slow or rejecting requests, or the agent is catching up.";
-            case FINALITY_VIOLATED ->
-                "A block that the node reported as finalized now has a different hash. Either the node was "
-                        + "restarted with different data, or finality has failed.";
-            case CHAIN_STALLED ->
-                "The node's latest block is more than {head-age-seconds} s old. The chain has stopped, or "
-                        + "the node is not receiving blocks.";
-            case UNIVERSE_INCIDENT ->
-                "Two or more {term:clusters} in one universe were affected within 60 seconds. Check shared "
-                        + "infrastructure first: relays, discovery and the network. Their own pages are inhibited in "
-                        + "the meantime.";
-            case ESCALATION ->
-                "In the last 30 minutes, a log showed an unexplained commit or revert, a record with the "
-                        + "wrong number of servers, a duplicate client ID or a wrong universe. Preserve the logs and "
-                        + "escalate.";
-            case WATCHER_BLIND ->
-                "Scrapes fail for more than {blind-share} of the {term:members}, or for a majority of the "
-                        + "voters, and no peer confirms that they are down; or no {term:members} were discovered. "
-                        + "The agent's own configuration or network may be at fault.";
-            case CLUSTER_NOT_READY ->
-                "The {term:cluster} has stayed not_ready and no other outage condition pages: its state is stale, it has "
-                        + "never been seen serving, or the outage is only a warning.";
-            case WATCHER_PAUSED ->
-                "The agent was paused, or its clock jumped, by 2 seconds or more. New pages are delayed "
-                        + "until it has fresh data.";
-            case JOURNAL_UNWRITABLE ->
-                "The agent cannot write to agent.journal-directory, so open incidents would be lost on a "
-                        + "restart. Free disk space or fix the directory's permissions.";
-            case NOTIFIER_FAILING ->
-                "A receiver has rejected a notification or failed three times in a row. /health/agent "
-                        + "shows the receiver and the error.";
-            case MEMBER_LIMIT_EXCEEDED ->
-                "More members are configured or discovered than agent.max-members allows. /health/agent/members "
-                        + "names the affected clusters. Raise the limit and reload, or move clusters to another agent.";
-            case GUARD_BYPASSED ->
-                "In the last ten minutes, a serving pod was deleted without a review, or the webhook was called with a wrong token. "
-                        + "/health/agent/guard says which. The guard may not be protecting the cluster.";
-            case CONFIG_RELOAD_FAILED ->
-                "The new configuration is invalid, so the previous one is still in use. Run quorumwatch "
-                        + "check to see the file and line.";
-        };
+        return Objects.requireNonNull(DESCRIPTIONS.get(condition.key()), condition.key());
+    }
+
+    private static Map<String, String> load() {
+        try (InputStream in = Objects.requireNonNull(Explanation.class.getResourceAsStream("descriptions.yaml"))) {
+            return new Yaml().load(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
