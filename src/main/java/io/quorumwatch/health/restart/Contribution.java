@@ -63,7 +63,7 @@ public record Contribution(
                     case DOWN -> isGone(state, member, quorum, now) ? Kind.ABSENT : Kind.UNKNOWN;
                     case CUT_OFF -> state.service(now).serves() ? Kind.ABSENT : Kind.WAITS;
                     case NO_LEADER -> Kind.WAITS;
-                    case UNKNOWN -> Kind.UNKNOWN;
+                    case UNKNOWN -> hasNeverJoined(state, member, now) ? Kind.ABSENT : Kind.UNKNOWN;
                 };
         Instant since = reason == null ? now : Objects.requireNonNullElse(serving.since(), now);
         double start = member.signals().get(Signal.START_TIME);
@@ -74,6 +74,15 @@ public record Contribution(
                 kind,
                 Duration.between(since, now).toSeconds(),
                 Double.isFinite(start) ? start : null);
+    }
+
+    /** Peers cannot name a member that the agent has never seen, but the leader may have no link left for it. */
+    private static boolean hasNeverJoined(ClusterState state, ObservedMember member, Instant now) {
+        ObservedMember leader = state.soleLeader(now);
+        long serving = state.members().stream()
+                .filter(each -> each.up() && state.serving(each.name(), now).serves())
+                .count();
+        return member.lastSuccess() == null && leader != null && leader.current(Signal.BONDS) < serving;
     }
 
     /** A member whose port is closed or blocked may still be connected to its peers. */
