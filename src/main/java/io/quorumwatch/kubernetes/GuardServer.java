@@ -85,6 +85,11 @@ public final class GuardServer extends VerticleBase {
         router.post("/admit/:token")
                 .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
                 .handler(this::admit);
+        // The router would log the URI, which holds the token.
+        router.errorHandler(400, request -> {
+            bypassed("malformed", "the webhook was called with a malformed request");
+            reject(request, 400, "the request cannot be decoded");
+        });
         server = vertx.createHttpServer(ServerOptions.of(config.listen(), config.tls()))
                 .requestHandler(router);
         return server.listen();

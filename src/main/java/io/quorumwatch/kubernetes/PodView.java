@@ -42,9 +42,12 @@ final class PodView implements PodSource.Table {
         if (before != null && !Workload.isBeingDeleted(before.json()) && (deleted || Workload.isBeingDeleted(json))) {
             deletions.accept(before);
         }
-        if (pods.size() >= MAX_PODS) {
-            error = "the selector matches more than " + MAX_PODS + " pods";
-        } else if (!deleted && pod.mayBeMember()) {
+        if (!deleted && pod.mayBeMember()) {
+            if (pods.size() >= MAX_PODS) {
+                // This ends the watch, so the pods are listed again until they fit.
+                throw new IllegalStateException("discover.kubernetes.selector matches more than " + MAX_PODS
+                        + " pods; select only the cluster's members");
+            }
             pods.put(pod.name(), pod);
         }
         return false;

@@ -1,12 +1,15 @@
 package io.quorumwatch.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.client.PodObject;
 import io.quorumwatch.testing.Pods;
 import java.time.Instant;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +34,20 @@ class KubernetesObjectsTest {
         assertThat(Workload.exemption("alice", new PodObject(Pods.with(POD, pointer, value), "2379"))
                         .orElse(null))
                 .isEqualTo(reason);
+    }
+
+    @Test
+    void tooManyPodsEndTheWatchWithARemedy() {
+        PodView view = new PodView("2379", deleted -> {});
+        ArrayNode pods = POD.arrayNode();
+        IntStream.range(0, 1_000).forEach(index -> pods.add(Pods.running("etcd-" + index, "10.0.0.5")));
+        view.replace(pods);
+
+        assertThat(view.update(Pods.running("etcd-1000", "10.0.0.5"), true)).isFalse();
+        assertThat(view.error()).isEmpty();
+        assertThatThrownBy(() -> view.update(Pods.running("etcd-1000", "10.0.0.5"), false))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("selector matches more than 1000 pods; select only");
     }
 
     @Test

@@ -120,6 +120,9 @@ class ApiServerIT {
         assertThat(pods.callGuard("guessed", review("etcd-1")).status()).isEqualTo(403);
         awaitBypass(pods, "wrong token");
         assertThat(pods.callGuard(GuardedPods.TOKEN, "not JSON").status()).isEqualTo(400);
+        assertThat(pods.callGuard(GuardedPods.TOKEN + "?timeout=%zz", review("etcd-1")))
+                .as("the router's own handling would log the token")
+                .isEqualTo(new GuardedPods.Response(400, "the request cannot be decoded"));
         assertThat(pods.callGuard(GuardedPods.TOKEN, review("unrelated")).text())
                 .contains("\"allowed\":true");
 
