@@ -38,7 +38,8 @@ fleet:
   # across upgrades. Tools that render the chart without a cluster would replace it each time, so they need this value.
   tlsSecret: ""
   insecurePlaintext: false
-# For the names of the fleet's peers. With another domain, also set "host" in each cluster's discover.kubernetes.
+
+# Completes the DNS names of a fleet's agents and of discovered pods.
 clusterDomain: cluster.local
 
 # Creates a service account that may list and watch pods in each namespace that config names under discover.kubernetes.
@@ -63,7 +64,7 @@ guard:
   # By default the chart generates a certificate for ten years and a token, and keeps both across upgrades.
   certManager:
     enabled: false
-    # Default: a self-signed Issuer.
+    # Default: a self-signed Issuer, for ten years. Another issuer must keep its CA when it renews the certificate.
     issuerRef: {}
   # A fixed token, for tools that render the chart without a cluster. Lower-case letters and digits.
   token: ""

@@ -20,6 +20,12 @@
   {{- /* A pod's host name resolves nowhere, so without an Ingress, links use the port-forward address. */ -}}
   {{- $_ = set $config.http "external-url" (.Values.ingress.enabled | ternary $ingress "http://localhost:9745") -}}
 {{- end -}}
+{{- if ne .Values.clusterDomain "cluster.local" -}}
+  {{- range (kindIs "slice" $config.clusters | ternary $config.clusters (list $config.clusters)) -}}
+    {{- $pods := get (.discover | default dict) "kubernetes" -}}
+    {{- if and $pods (not $pods.host) (not $pods.kubeconfig) }}{{ $_ = set $pods "host" (printf "{svc}.%s" $.Values.clusterDomain) }}{{ end -}}
+  {{- end -}}
+{{- end -}}
 {{- if .Values.fleet.enabled -}}
   {{- if $agent.id }}{{ fail "remove config.agent.id: each agent of a fleet is named after its pod" }}{{ end -}}
   {{- $_ = set $config "fleet" (include "quorumwatch.fleet" . | fromYaml) -}}

@@ -45,6 +45,7 @@ client-ca-file: {{ quote . }}
 {{/* A selector, as a mapping or in the syntax of kubectl, as a list of match expressions. */}}
 {{- define "quorumwatch.expressions" -}}
 {{- if kindIs "map" . -}}
+  {{- /* quote would print a large number with an exponent. */ -}}
   {{- range $key, $value := . }}
 - {key: {{ quote $key }}, operator: In, values: [{{ toJson $value | trimAll "\"" | quote }}]}
   {{- end -}}

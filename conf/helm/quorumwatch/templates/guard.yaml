@@ -47,6 +47,10 @@ spec:
   secretName: {{ $name }}-tls
   commonName: quorumwatch-guard
   dnsNames: [{{ $host }}]
+  {{- if not $guard.certManager.issuerRef }}
+  # A self-signed certificate is its own CA. After a renewal, calls fail until the kubelet has updated the agent's copy.
+  duration: 87600h
+  {{- end }}
   issuerRef: {{ $guard.certManager.issuerRef | default (dict "name" $name) | toJson }}
 {{- end }}
 ---

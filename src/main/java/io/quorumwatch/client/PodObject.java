@@ -48,7 +48,7 @@ public record PodObject(JsonNode json, String port) {
                 && !owner().path("kind").asText().equals("Job");
     }
 
-    /** The name that a StatefulSet's Service gives the pod; null if it has none. */
+    /** The name that a StatefulSet's Service gives the pod, without the cluster's domain; null if it has none. */
     public @Nullable String dnsName() {
         JsonNode spec = json.path("spec");
         return spec.has("hostname") && spec.has("subdomain")
@@ -57,7 +57,7 @@ public record PodObject(JsonNode json, String port) {
                         spec.path("hostname").asText(),
                         spec.path("subdomain").asText(),
                         json.at("/metadata/namespace").asText(),
-                        "svc.cluster.local")
+                        "svc")
                 : null;
     }
 

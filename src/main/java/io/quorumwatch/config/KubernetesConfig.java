@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param selector a label selector in the syntax of {@code kubectl}
  * @param port the number or name of the container port to scrape
- * @param host the members' host name, with the placeholders {@code {pod}} and {@code {ip}}; null for each pod's own DNS name
+ * @param host the members' host name, with the placeholders {@code {pod}}, {@code {svc}} and {@code {ip}}; null for each pod's own DNS name
  * @param scheme null for HTTPS if the cluster has TLS settings
  * @param path null for the profile's
  * @param kubeconfig null for the service account of the agent's pod

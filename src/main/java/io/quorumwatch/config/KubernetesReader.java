@@ -32,8 +32,8 @@ final class KubernetesReader {
         String port = port(keys.require("port", PORT));
         String host = matching(
                 keys.find("host"),
-                "\\{ip}|[\\w.-]*\\{pod}[\\w.-]*",
-                "\"{ip}\", or a host name with {pod}, such as \"{pod}.internal\"");
+                "\\{ip}|\\{svc}[\\w.-]*|[\\w.-]*\\{pod}[\\w.-]*",
+                "\"{ip}\", \"{svc}.DOMAIN\", or a host name with {pod}, such as \"{pod}.internal\"");
         Setting scheme = keys.find("scheme");
         String path = matching(keys.find("path"), "/[^?#]*", "a path without a query, such as /metrics");
         Setting kubeconfig = keys.find("kubeconfig");

@@ -104,7 +104,11 @@ final class PodTable implements PodSource.Table {
     }
 
     private Found member(PodObject pod, @Nullable String address) {
-        String host = config.host() == null ? Objects.requireNonNullElse(pod.dnsName(), "{ip}") : config.host();
+        String host = Objects.requireNonNullElse(config.host(), "{svc}.cluster.local");
+        if (host.startsWith("{svc}")) {
+            String name = pod.dnsName();
+            host = name == null ? "{ip}" : host.replace("{svc}", name);
+        }
         if (host.equals("{ip}")) {
             if (address == null) {
                 return Found.NOTHING;

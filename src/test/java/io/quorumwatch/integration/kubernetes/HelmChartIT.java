@@ -171,6 +171,26 @@ class HelmChartIT {
                         .at("/spec/dnsNames/0")
                         .asText())
                 .isEqualTo("qw-quorumwatch-guard.restricted.svc");
+        assertThat(KubeTools.find(manifests, "Certificate").at("/spec/duration").asText())
+                .as("renewing a self-signed certificate interrupts the webhook")
+                .isEqualTo("87600h");
+    }
+
+    @Test
+    void numericLabelsAndTheClusterDomainReachTheAgentAndTheWebhook() throws Exception {
+        Path values = tools.files().write("domain.yaml", """
+                config: {clusters: [{name: kv, profile: etcd, discover: {kubernetes: {namespace: a, selector: {day: 20260101}, port: 1}}}]}
+                guard: {enabled: true}
+                clusterDomain: example.org
+                """);
+        String manifests = tools.template("single", "--values=" + values);
+        KubernetesConfig pods = load(manifests).guard().clusters().get("kv");
+
+        assertThat(pods.host()).isEqualTo("{svc}.example.org");
+        assertThat(pods.selector()).isEqualTo("day=20260101");
+        assertThat(expressions(KubeTools.find(manifests, "ValidatingWebhookConfiguration")
+                        .at("/webhooks/0")))
+                .contains("day In [\"20260101\"]");
     }
 
     @Test

@@ -39,6 +39,7 @@ class PodTableTest {
     @CsvSource({
         "client, , 10.0.0.5, http://etcd-0.peers.storage.svc.cluster.local:2379/metrics",
         "2381, {pod}.internal, 10.0.0.5, http://etcd-0.internal:2381/metrics",
+        "2379, {svc}.example.org, 10.0.0.5, http://etcd-0.peers.storage.svc.example.org:2379/metrics",
         "2379, {ip}, 10.0.0.5, http://10.0.0.5:2379/metrics",
         "2379, {ip}, fd00::5, http://[fd00::5]:2379/metrics"
     })
