@@ -35,10 +35,11 @@ spec:
             - --client-cert-auth
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: DOMAIN, value: etcd-headless.storage.svc.cluster.local}
-          resources: {requests: {cpu: 200m}, limits: {memory: 256Mi}}
-          readinessProbe: {httpGet: {port: 2381, path: /readyz}, periodSeconds: 5, timeoutSeconds: 3}
+            - {name: NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            - {name: DOMAIN, value: etcd-headless.$(NAMESPACE).svc.cluster.local}
+          resources: {requests: {cpu: 60m}, limits: {memory: 256Mi}}
+          readinessProbe: {httpGet: {port: 2381, path: /readyz}, periodSeconds: 2, timeoutSeconds: 3}
           volumeMounts: [{name: data, mountPath: /data}, {name: tls, mountPath: /tls}]
-      volumes: [{name: tls, secret: {secretName: etcd}}]
+      volumes: [{name: tls, secret: {secretName: server}}]
   volumeClaimTemplates:
     - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}

@@ -4,4 +4,4 @@ clusters:
     profile: etcd
     discover:
       kubernetes: {namespace: storage, selector: app=etcd, port: 2379, kubeconfig: admin.conf}
-    tls: {ca-file: pki/ca.crt, cert-file: pki/client.crt, key-file: pki/client.key}
+    tls: {ca-file: pki/ca.crt, cert-file: pki/storage/client.crt, key-file: pki/storage/client.key}

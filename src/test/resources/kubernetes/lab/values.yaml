@@ -1,6 +1,5 @@
-# Added to one of the chart's examples. The lab itself is the receiver.
+# Added to one of the chart's examples. Several agents share a small node.
 image: {repository: localhost/quorumwatch, tag: lab}
 guard: {enabled: true}
-config:
-  notify:
-    webhooks: ["http://10.244.0.1:8080/"]
+env: [{name: QUORUMWATCH_JAVA_OPTIONS, value: "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"}]
+resources: {requests: {cpu: 80m}}

@@ -29,7 +29,7 @@ spec:
               for i in 0 1 2; do echo "server.$((i + 1))=zookeeper-$i.zookeeper-headless.zookeeper.svc.cluster.local:2888:3888"; done >>/tmp/zoo.cfg
               exec java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 \
                 -cp '/opt/zookeeper/*' org.apache.zookeeper.server.quorum.QuorumPeerMain /tmp/zoo.cfg
-          resources: {requests: {cpu: 100m}}
+          resources: {requests: {cpu: 60m}}
           readinessProbe: {tcpSocket: {port: 2181}, periodSeconds: 5}
           volumeMounts: [{name: data, mountPath: /data}]
   volumeClaimTemplates:

@@ -14,19 +14,20 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** The lab's Kubernetes node, from the inside. One CA signs everything, so one client certificate serves for the API server and etcd. */
+/** The lab's Kubernetes, from the inside. One CA signs everything, so one client certificate serves for the API server and the members. */
 final class Node {
 
     static final String STATE = "target/kubernetes/state";
     static final String ADDRESS = "10.244.0.1";
-    static final Duration PATIENCE = Duration.ofMinutes(6);
+    static final Duration PATIENCE = Duration.ofMinutes(7);
 
+    private static final String API = "https://" + ADDRESS + ":6443";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The status is 0 if there was no response. */
@@ -58,9 +59,14 @@ final class Node {
     }
 
     CompletableFuture<Response> send(String method, String url, String body, Duration timeout) {
+        return send(method, url, body, timeout, "Content-Type", "application/json");
+    }
+
+    CompletableFuture<Response> send(
+            String method, String url, String body, Duration timeout, String header, String value) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .timeout(timeout)
-                .header("Content-Type", "application/json")
+                .header(header, value)
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .build();
         return client.sendAsync(request, HttpResponse.BodyHandlers.ofString())
@@ -87,7 +93,7 @@ final class Node {
     }
 
     CompletableFuture<Response> api(String method, String path, String body) {
-        return send(method, "https://" + ADDRESS + ":6443" + path, body, Duration.ofSeconds(60));
+        return send(method, API + path, body, Duration.ofSeconds(60));
     }
 
     JsonNode get(String path) {
@@ -127,23 +133,41 @@ final class Node {
                 .join();
     }
 
-    void awaitRollout(String namespace, String name) {
-        Time.require(name + " is rolled out", PATIENCE, () -> {
-            JsonNode set = get("/apis/apps/v1/namespaces/" + namespace + "/statefulsets/" + name);
-            return set.at("/metadata/generation").asInt()
-                            == set.at("/status/observedGeneration").asInt(-1)
-                    && List.of("replicas", "updatedReplicas", "readyReplicas").stream()
-                            .allMatch(count -> set.path("status").path(count).asInt()
-                                    == set.at("/spec/replicas").asInt())
-                    && livePods(namespace).size() == set.at("/spec/replicas").asInt();
-        });
+    boolean isRolledOut(String namespace, String name) {
+        JsonNode set = get("/apis/apps/v1/namespaces/" + namespace + "/statefulsets/" + name);
+        int replicas = set.at("/spec/replicas").asInt();
+        return set.at("/metadata/generation").asInt()
+                        == set.at("/status/observedGeneration").asInt(-1)
+                && Stream.of("replicas", "updatedReplicas", "readyReplicas")
+                        .allMatch(count -> set.path("status").path(count).asInt() == replicas)
+                && livePods(namespace).keySet().stream()
+                                .filter(pod -> pod.startsWith(name + "-"))
+                                .count()
+                        == replicas;
+    }
+
+    /** Makes the controller retry at once, as the manual advises after a long refusal. */
+    void nudge(String namespace, String name) {
+        send(
+                        "PATCH",
+                        API + "/apis/apps/v1/namespaces/" + namespace + "/statefulsets/" + name,
+                        "{\"metadata\": {\"annotations\": {\"retry\": \"" + Time.now() + "\"}}}",
+                        Duration.ofSeconds(60),
+                        "Content-Type",
+                        "application/merge-patch+json")
+                .join();
     }
 
     /** Drops the traffic between an etcd pod and its peers. Clients and the agent still reach it. */
     Undo cutOff(String address) {
-        String rules =
-                "for end in -s -d; do for port in --sport --dport; do iptables %s FORWARD $end %s -p tcp $port 2380 -j DROP; done; done";
-        Commands.run(rules, "-I", address);
-        return () -> Commands.run(rules, "-D", address);
+        return block(address, 2380);
+    }
+
+    /** Drops what this pod sends or receives on a port, whichever end listens. */
+    Undo block(String address, int port) {
+        String rules = "for chain in INPUT FORWARD; do for end in -s -d; do for port in --sport --dport; do"
+                + " iptables --wait %s $chain $end %s -p tcp $port %d -j DROP; done; done; done";
+        Commands.run(rules, "-I", address, port);
+        return () -> Commands.run(rules, "-D", address, port);
     }
 }

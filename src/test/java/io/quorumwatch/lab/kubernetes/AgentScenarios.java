@@ -1,0 +1,139 @@
+package io.quorumwatch.lab.kubernetes;
+
+import static io.quorumwatch.lab.kubernetes.Node.STATE;
+import static io.quorumwatch.lab.kubernetes.Scenario.require;
+import static io.quorumwatch.lab.kubernetes.Site.await;
+import static io.quorumwatch.lab.testbed.Commands.output;
+import static io.quorumwatch.lab.testbed.Commands.run;
+
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The guard when the agent itself is impaired. */
+final class AgentScenarios {
+
+    static final List<Scenario> ALL = List.of(
+            new Scenario("remote-cluster", AgentScenarios::remoteCluster),
+            new Scenario("wrong-certificate", AgentScenarios::wrongCertificate),
+            new Scenario("api-server-busy", AgentScenarios::apiServerBusy),
+            new Scenario("agent-gone", AgentScenarios::agentGone),
+            new Scenario("fleet", AgentScenarios::fleet),
+            new Scenario("fleet-split", AgentScenarios::fleetSplit));
+
+    static final Scenario API_SERVER_FROZEN = new Scenario("api-server-frozen", AgentScenarios::apiServerFrozen);
+
+    /** With the default failure policy, any error of the guard would show as an approval. */
+    private static final String FLEET = "--set fleet.enabled=true";
+
+    private AgentScenarios() {}
+
+    /** The agent also watches a namespace of the same name in another Kubernetes cluster, which is down. */
+    private static String remoteCluster(Site site) {
+        String remote =
+                "{\"name\": \"remote\", \"profile\": \"etcd\", \"discover\": {\"kubernetes\": {\"namespace\": \""
+                        + site.namespace()
+                        + "\", \"selector\": \"app=etcd\", \"port\": 2379, \"kubeconfig\": \"remote.conf\"}}}";
+        site.begin(site.etcd(), "-f " + Members.FILES + "/remote.yaml --set-json 'config.clusters[1]=" + remote + "'");
+        String statuses = site.admitsOne("etcd-0", "etcd-1");
+        site.awaitRollout();
+        return statuses + "; " + site.written();
+    }
+
+    /** The agent's requests time out, while more evictions arrive than it reviews at once. */
+    private static String apiServerBusy(Site site) {
+        site.begin(site.etcd(), "");
+        List<Integer> statuses;
+        try (Undo repair = site.node.block(site.node.address(site.agents, "quorumwatch-0"), 6443)) {
+            statuses = site.evictAtOnce(
+                    IntStream.range(0, 45).mapToObj(i -> "etcd-" + i % 3).toArray(String[]::new));
+        }
+        require(statuses.stream().allMatch(status -> status == 429), "the statuses are " + statuses);
+        await("an eviction is admitted again", () -> site.evict("etcd-0").status() == 201);
+        site.awaitRollout();
+        return statuses.size() + " simultaneous evictions refused, and one admitted afterwards; " + site.written();
+    }
+
+    private static String wrongCertificate(Site site) {
+        site.create(site.etcd());
+        site.awaitRollout();
+        String file = "/etc/quorumwatch/secrets/etcd-client/untrusted";
+        site.install("--set 'config.clusters[0].tls.cert-file=" + file + ".crt,config.clusters[0].tls.key-file=" + file
+                + ".key'");
+        long began = Time.now();
+        site.observer.reset();
+        site.refusedEvictions(Duration.ofSeconds(5), "etcd-0");
+        await(
+                "the guard falls back to readiness, and says so",
+                () -> site.kubectl("delete pod etcd-0 --dry-run=server 2>&1 || true")
+                        .contains("decided from the readiness"));
+        long seconds = (Time.now() - began) / 1000;
+        String statuses = site.admitsOne("etcd-0", "etcd-1");
+        site.awaitRollout();
+        return "refused for " + seconds + " s, then by readiness: " + statuses + "; " + site.written();
+    }
+
+    private static String agentGone(Site site) {
+        site.begin(site.etcd(), "");
+        run("kubectl scale -n %s statefulset/quorumwatch --replicas 0", site.agents);
+        await("the agent is gone", () -> site.node.pods(site.agents).isEmpty());
+        require(site.node.delete(site.namespace(), "etcd-0").status() == 200, "a deletion failed without the agent");
+        require(site.evict("etcd-1").status() == 201, "an eviction failed without the agent");
+        site.awaitRollout();
+        site.uninstall();
+        require(
+                !output("kubectl get validatingwebhookconfigurations").contains(site.agents),
+                "the webhook was left behind");
+        require(site.node.delete(site.namespace(), "etcd-2").status() == 200, "a deletion failed after helm uninstall");
+        return "pods were deleted and evicted with the agent dead, and deleted after helm uninstall";
+    }
+
+    private static String fleet(Site site) {
+        site.begin(site.etcd(), FLEET);
+        String two = site.admitsOne("etcd-0", "etcd-1") + "; " + site.undisturbed();
+        site.settle();
+        int evictions;
+        try (Undo repair = site.node.cutOff(site.address("etcd-0"))) {
+            String owner = site.cluster().at("/agents/0").asText();
+            require(
+                    site.node.evict(site.agents, owner).join().status() == 201,
+                    "the agent " + owner + " was not evicted");
+            evictions = site.refusedEvictions(Duration.ofSeconds(40), "etcd-1", "etcd-2");
+        }
+        return "two evictions: " + two + ". With a member cut off and its agent evicted, " + evictions
+                + " evictions refused";
+    }
+
+    private static String fleetSplit(Site site) {
+        site.begin(site.etcd(), FLEET);
+        List<Undo> blocks = new ArrayList<>();
+        int evictions;
+        try (Undo repair = Undo.all(blocks)) {
+            for (String agent : site.node.pods(site.agents).keySet()) {
+                blocks.add(site.node.block(site.node.address(site.agents, agent), 5701));
+                blocks.add(site.node.block(site.node.address(site.agents, agent), 5801));
+            }
+            evictions = site.refusedEvictions(Duration.ofSeconds(75), "etcd-0", "etcd-1", "etcd-2");
+        }
+        long began = Time.now();
+        await("an eviction is admitted again", () -> site.evict("etcd-0").status() == 201);
+        return evictions + " evictions refused while three agents were apart, and one admitted "
+                + (Time.now() - began) / 1000 + " s afterwards; " + site.written();
+    }
+
+    private static String apiServerFrozen(Site site) {
+        site.begin(site.etcd(), "");
+        run("kill -STOP $(cat %s/api-server.pid)", STATE);
+        try (Undo resume = () -> run("kill -CONT $(cat %s/api-server.pid)", STATE)) {
+            Time.sleep(Duration.ofSeconds(50));
+            require(site.cluster().at("/members/up").asInt() == 3, "members were lost: " + site.cluster());
+        }
+        require(
+                output("kubectl logs -n %s quorumwatch-0", site.agents).contains("api_error"),
+                "the agent did not report the failure");
+        return "three members watched for 50 s; " + site.undisturbed();
+    }
+}

@@ -1,0 +1,96 @@
+package io.quorumwatch.lab.kubernetes;
+
+import static io.quorumwatch.lab.kubernetes.Scenario.require;
+import static io.quorumwatch.lab.testbed.Commands.run;
+
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Rollouts of a revision that does not work, and their correction without the override. */
+final class RevisionScenarios {
+
+    static final List<Scenario> ALL = List.of(
+            new Scenario("rollouts-after-rollback", RevisionScenarios::rolloutsAfterRollback),
+            new Scenario("rollback-after-outage", RevisionScenarios::rollbackAfterOutage),
+            new Scenario("never-formed", RevisionScenarios::neverFormed),
+            new Scenario("agent-upgrade", RevisionScenarios::agentUpgrade));
+
+    private RevisionScenarios() {}
+
+    /** The same pod is replaced five times. */
+    private static String rolloutsAfterRollback(Site site) {
+        Members good = site.etcd().alwaysReady();
+        site.begin(good, "");
+        Map<String, String> before = site.startBadRollout();
+        try (Undo retries = site.retrying()) {
+            site.refusedEvictions(Duration.ofSeconds(20), "etcd-0", "etcd-1");
+        }
+        require(site.kept(before) == 2, "the bad revision was not held at one pod");
+        site.apply(good);
+        site.awaitRollout();
+        List<Long> seconds = List.of(site.restart(), site.restart(), site.restart());
+        require(!site.notified("crash-loop"), "notified: " + site.observer.notifications);
+        return "held at one pod and rolled back; three more rollouts took " + seconds + " s, without crash-loop; "
+                + site.written();
+    }
+
+    /** The upgrade of a single agent releases the rollout, as the chart warns. */
+    private static String rollbackAfterOutage(Site site) {
+        Members good = site.etcd().alwaysReady();
+        site.begin(good, "");
+        Map<String, String> before = site.startBadRollout();
+        run("kubectl scale -n %s statefulset/quorumwatch --replicas 0", site.agents);
+        site.awaitRollout();
+        require(site.kept(before) == 0, "the rollout was not released");
+        run("kubectl scale -n %s statefulset/quorumwatch --replicas 1", site.agents);
+        site.install("");
+        site.apply(good);
+        return corrected(site, "the rollback");
+    }
+
+    private static String neverFormed(Site site) {
+        Members good = site.etcd().alwaysReady();
+        site.create(good.neverJoining());
+        site.awaitRollout();
+        site.install("");
+        site.apply(good);
+        return corrected(site, "the corrected manifest");
+    }
+
+    private static String corrected(Site site, String correction) {
+        long began = Time.now();
+        long outage;
+        try (Undo retries = site.retrying()) {
+            outage = site.awaitWrite();
+        }
+        site.observer.reset();
+        site.awaitRollout();
+        return correction + " restored writes after " + outage + " s and finished after " + (Time.now() - began) / 1000
+                + " s; then " + site.written();
+    }
+
+    private static String agentUpgrade(Site site) {
+        site.begin(site.etcd().alwaysReady(), Site.FLEET);
+        site.discard();
+        Map<String, String> before = site.startBadRollout();
+        Map<String, String> agents = site.node.livePods(site.agents);
+        int evictions;
+        try (Undo retries = site.retrying()) {
+            site.upgrade(Site.FLEET + " --set podAnnotations.upgraded=now");
+            evictions = site.refusedEvictions(
+                    () -> site.node.livePods(site.agents).values().stream().noneMatch(agents::containsValue)
+                            && site.node.isRolledOut(site.agents, "quorumwatch"),
+                    "etcd-0",
+                    "etcd-1");
+        }
+        require(site.kept(before) == 2, "the rollout was released");
+        site.apply(site.etcd().alwaysReady());
+        site.awaitRollout();
+        site.awaitWrite();
+        return "while three agents were replaced, the rollout and " + evictions
+                + " evictions were refused; the rollback finished; " + site.written();
+    }
+}
