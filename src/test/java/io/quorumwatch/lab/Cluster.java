@@ -5,6 +5,7 @@ import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Undo;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** One cluster of the system under test. Members are stopped through their {@link Host}. */
 public interface Cluster extends AutoCloseable {
@@ -20,6 +21,11 @@ public interface Cluster extends AutoCloseable {
     /** Stops the member as an operator would for a rolling restart. */
     default void stop(Host member) {
         member.stop();
+    }
+
+    /** Runs a rolling restart of the members, of which the last leads. The consumer restarts one as soon as the agent approves. */
+    default void restartInTurn(List<Host> members, Consumer<Host> onceApproved) {
+        members.forEach(onceApproved);
     }
 
     /** Does what a refusal with this reason tells the operator to do. Returns how to revert it after the rolling restart. */

@@ -4,6 +4,7 @@ import io.quorumwatch.lab.etcd.Etcd;
 import io.quorumwatch.lab.hashicorp.Consul;
 import io.quorumwatch.lab.hashicorp.Nomad;
 import io.quorumwatch.lab.hashicorp.Vault;
+import io.quorumwatch.lab.netsy.Netsy;
 import io.quorumwatch.lab.patroni.Patroni;
 import io.quorumwatch.lab.zookeeper.ZooKeeper;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ final class Systems {
             Map.entry("nomad", Nomad::new),
             Map.entry("consul", Consul::new),
             Map.entry("zookeeper", ZooKeeper::new),
+            Map.entry("netsy", Netsy::new),
             Map.entry("patroni", Patroni::new)));
 
     private Systems() {}

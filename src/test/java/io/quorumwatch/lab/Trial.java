@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs one plan on a fresh cluster: baseline, fault, repair and recovery. */
 final class Trial {
@@ -129,8 +130,9 @@ final class Trial {
             }
             // Asking for advice makes the agent probe, so the lab does not ask while the diagnosis is scored.
             if (plan.has(Trait.ROLLING)) {
-                followers.forEach(follower -> restartGracefully(follower, repairs));
-                restartGracefully(leader, repairs);
+                cluster.restartInTurn(
+                        Stream.concat(followers.stream(), Stream.of(leader)).toList(),
+                        member -> restartGracefully(member, repairs));
             } else {
                 Time.sleep(duration);
             }

@@ -72,6 +72,10 @@ public final class Host implements AutoCloseable {
         return namespace;
     }
 
+    public Path log() {
+        return log;
+    }
+
     public Path disk() {
         return disk;
     }

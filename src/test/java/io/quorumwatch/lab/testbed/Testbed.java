@@ -16,7 +16,7 @@ public final class Testbed implements AutoCloseable {
     static final Path ROOT = Path.of("/run/lab");
 
     /** The source address of the lab's HTTP client, which lets a fault tell it from the agent. */
-    static final String CLIENT_ADDRESS = "10.0.0.1";
+    public static final String CLIENT_ADDRESS = "10.0.0.1";
 
     private static final AtomicInteger TABLES = new AtomicInteger();
 
@@ -112,6 +112,11 @@ public final class Testbed implements AutoCloseable {
         return filter(
                 "output",
                 "ip saddr != " + CLIENT_ADDRESS + " ip daddr " + host.address() + " tcp dport " + port + " drop");
+    }
+
+    /** Resets the connections of the agent and the client to one port of the host. */
+    public Undo closePort(Host host, int port) {
+        return filter("output", "ip daddr " + host.address() + " tcp dport " + port + " reject with tcp reset");
     }
 
     /** Limits what the host receives from its peers. */
