@@ -14,11 +14,25 @@ symptoms:
   connectivity: {conditions: [server-registry-incomplete, node-deregistered]}
 
 causes:
+  disk-full:
+    summary: A node cannot write to its local database. The usual reason is a full disk.
+    when: [replica-writes-failing, database-write-failed, commits-failing]
+    explains: [lead-change-stuck, member-degraded, member-not-serving, member-lagging, no-serving-member, quorum-margin,
+               connectivity, leadership, progress]
+    log-events: [write-failed, replication-failed]
+    remedy:
+      - if: [member.lead-change-stuck]
+        step: >-
+          Check whether the data disk of {member} is full (`df` on {host}), and grow it. Do not delete its database or WAL file. The node
+          keeps draining: once it has space and its netsy_primary_chunk_buffer_records is 0, {restart}.
+      - >-
+        Check whether the data disk of {member} is full (`df` on {host}), and grow it. Do not delete its database or WAL file, and do not
+        restart it before it has space. {log:disk is full|write_failed|failed to replicate}.
   object-storage-failing:
     summary: Writes to object storage fail.
-    when: [object-storage-failing]
+    when: [object-storage-failing, flushes-failing]
     explains: [object-storage-behind, object-storage-lag, chunk-buffer-pressure, storage-retry-pressure, snapshot-failing, lead-change-stuck,
-               member-down, connectivity, leadership, progress]
+               member-down, sync-writes-late, commits-failing, connectivity, leadership, progress]
     log-events: [storage-error, write-failed]
     data-at-risk: true
     before: member-stopped
@@ -34,6 +48,16 @@ causes:
       - >-
         Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Do not restart {member}
         until its records are in object storage.
+  sync-writes-late:
+    summary: Object storage is too slow for synchronous writes, which queue on the Primary until their clients give up.
+    when: [sync-writes-late]
+    explains: [object-storage-slow, quorum-writes-lost, client-requests-slow, proposals-failing, proxy-requests-failing, no-serving-member,
+               member-not-serving]
+    before: member-stopped
+    remedy: >-
+      Check the network from {host} to object storage, and whether the bucket is throttled. If mode="sync" in
+      netsy_object_storage_write_duration_seconds is as fast as usual, check the disk of {member} and the write rate of its clients.
+      Bring back any missing Replica, because quorum writes do not wait for object storage.
   object-storage-behind:
     summary: Committed records reach object storage too slowly.
     when: [object-storage-behind, object-storage-lag, chunk-buffer-pressure]

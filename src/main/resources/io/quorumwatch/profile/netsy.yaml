@@ -22,6 +22,29 @@ parameters:
   cluster-id: {type: text}
   # The expected number of nodes. Default: the number of configured nodes.
   committee-size: {type: number}
+  # The port of the gRPC client API, on the host of each node's metrics URL.
+  secure-client-port: {type: number, default: 2378}
+
+checks:
+  # Reads the key quorumwatch/check. A node does that without the Primary, so it only proves the client port and the local database.
+  connect:
+    protocol: grpc
+    port: secure-client-port
+    when: in-group
+    path: /etcdserverpb.KV/Range
+    body: 0a1171756f72756d77617463682f636865636b
+    hint: &hint set the cluster's tls to Netsy's CA and a certificate with the client role, and check the parameter secure-client-port
+  # Deletes that key if its mod revision is 2^62, and else reads it. This waits in the active Primary's write queue, but stores nothing
+  # and is not counted in its write metrics. A stored record would stay forever, and leave a gap in a Replica that restarts meanwhile.
+  write:
+    protocol: grpc
+    port: secure-client-port
+    when: in-group
+    path: /etcdserverpb.KV/Txn
+    body: 0a1f10021a1171756f72756d77617463682f636865636b3080808080808080804012151a130a1171756f72756d77617463682f636865636b1a150a130a1171756f72756d77617463682f636865636b
+    failed: [not accepting writes, not the primary]
+    hint: *hint
+    blind-spot: a Replica that cannot forward writes is noticed only by its clients' errors; the read check needs a client certificate too
 
 deriver: {name: netsy}
 java-rules: [io.quorumwatch.profile.netsy.ReplicaGapRules]
@@ -68,12 +91,20 @@ group-signals:
     - {metrics: &requests [netsy_client_requests_total, netsy_replica_proxy_requests_total], labels: {result: error}, how: sum}
     - &zero {metrics: [netsy_state_health], how: zero-when-present}
   requests: [{metrics: *requests, how: sum}, *zero]
+  write-activity: [{metrics: *requests, labels: {kind: txn, result: success}, how: sum}, *zero]
   proxy-errors: [{metrics: [netsy_replica_proxy_requests_total], labels: {result: error}, how: sum}, *zero]
   request-seconds: [{metrics: [netsy_client_request_duration_seconds_sum, netsy_replica_proxy_request_duration_seconds_sum], how: sum}, *zero]
   storage-retries: [{metrics: [netsy_retries_total], labels: {operation: object_storage_write}}, *zero]
   # Chunks only: the duration of a snapshot depends on its size.
   storage-write-seconds: [{metrics: [netsy_object_storage_write_duration_seconds_sum], labels: &stored {kind: chunk, result: success}, how: sum}, *zero]
   storage-writes: [{metrics: [netsy_object_storage_write_duration_seconds_count], labels: *stored, how: sum}, *zero]
+  sync-storage-errors: [{metrics: [netsy_object_storage_writes_total], labels: {mode: sync, result: error}, how: sum}, *zero]
+  # The Primary's writes, including forwarded ones. Their duration includes the wait in its queue.
+  sync-write-seconds: [{metrics: [netsy_primary_write_duration_seconds_sum], labels: {path: sync}, how: sum}, *zero]
+  sync-writes: [{metrics: [netsy_primary_write_duration_seconds_count], labels: {path: sync}, how: sum}, *zero]
+  sync-write-errors: [{metrics: [netsy_primary_write_transactions_total], labels: {path: sync, result: error}, how: sum}, *zero]
+  write-errors: [{metrics: [netsy_primary_write_transactions_total], labels: {result: error}, how: sum}, *zero]
+  flush-errors: [{metrics: [netsy_primary_chunk_buffer_flushes_total], labels: {result: error}, how: sum}, *zero]
   storage-read-errors: [{metrics: [netsy_object_storage_reads_total], labels: {result: error}, how: sum}, *zero]
   peer-retries: [{metrics: [netsy_retries_total], labels: {operation: [heartbeat_send, receipt_send]}, how: sum}, *zero]
   registration-retries: [{metrics: [netsy_retries_total], labels: {operation: node_registration}}, *zero]
@@ -205,7 +236,49 @@ rules:
     description: The replication stream started after the last revision that the Replica held. Its revision metrics do not show this.
     blind-spot: Configure `logs` for every node; only the log shows a gap in a Replica's data.
 
+  # Writes. Each pending period is longer than its window, so that one slow write or a burst of errors does not fire.
+  sync-writes-late:
+    concern: raft
+    scope: leader
+    value: {ratio: [{rate: sync-write-seconds, window: 12s}, {rate: sync-writes, window: 12s}]}
+    above: 5s
+    for: {warning: 15s, page: 30s}
+    availability: not_ready
+    summary: Writes miss their deadline because they wait for object storage
+    description: The mean duration of a synchronous write, including its wait in the Primary's queue, is above {threshold} s.
+  commits-failing:
+    concern: raft
+    scope: leader
+    value: {rate: write-errors, window: 12s}
+    above: 0
+    when: [{value: {unchanged: commit-index}, above: 3s}]
+    for: {warning: 25s, page: 45s}
+    availability: not_ready
+    summary: The Primary fails every write
+    description: Writes keep failing, and the committed revision does not advance.
+  database-write-failed:
+    concern: raft
+    value: {difference: [sync-write-errors, sync-storage-errors]}
+    above: 0
+    when: changes-lead
+    summary: "{member} could not commit a write to its local database"
+    description: Object storage accepted the record, but the local commit failed. The node drains and accepts no more writes.
+  replica-writes-failing:
+    concern: raft
+    value: {count: replication-failed, window: 30s}
+    above: 2
+    summary: "{member} cannot store the records that it receives"
+    description: The Replica logged more than {threshold} failed writes to its local database in 30 s.
+    blind-spot: Configure `logs` for every node; only the log shows why a Replica's writes fail.
+
   # Object storage.
+  flushes-failing:
+    concern: raft
+    value: {rate: flush-errors, window: 45s}
+    above: 0
+    for: {warning: 1m, page: 3m}
+    summary: "{member} cannot flush its chunk buffer"
+    description: Flushes keep failing, so committed records exist only on the nodes.
   object-storage-failing:
     concern: raft
     value: consecutive-storage-errors
@@ -400,7 +473,8 @@ restart-advice:
       despite:
         [member-degraded, replica-data-gap, member-down, member-booting, lead-change-stuck, quorum-margin, quorum-lost, leader-absent,
          election-fruitless, primary-elections-failing, replicas-ineligible, replica-receipts-stale, quorum-rollbacks, peer-retry-pressure,
-         proposals-failing, proxy-requests-failing, server-registry-incomplete, node-deregistered, bond-flapping]
+         proposals-failing, proxy-requests-failing, server-registry-incomplete, node-deregistered, bond-flapping,
+         database-write-failed]
 
 log-fields:
   stage: [stage]
@@ -427,6 +501,7 @@ logs:
   datafile-imported: [{message: imported datafile}]
   catch-up-finished: [{message: starting client (grpc) server}]
   stream-started: [{message: received initial}]
+  replication-failed: [{message: failed to replicate record}]
   stream-ended: [{message: follow stream ended}]
 
   primary-election:

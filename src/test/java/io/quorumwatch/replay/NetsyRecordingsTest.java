@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.health.restart.RestartAdvice;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,7 @@ class NetsyRecordingsTest {
 
     @ParameterizedTest(name = "{0} at {1} s")
     @CsvSource(delimiter = '|', textBlock = """
+        disk-full | 260 | disk-full | node-2 | database or disk is full | Do not delete its database
         elector-kill | 20 | member-stopped | 1 | refuse | start it
         elector-kill | 115 | lead-change-stuck | 2 | drain_completed | restart dev-node-2
         elector-restart | 60 | node-self-degraded | 3 | elector heartbeat failed | restart dev-node-3
@@ -85,6 +87,20 @@ class NetsyRecordingsTest {
     void aWriteOutageIsNotReadyAndShowsFailingRequests(String name) {
         assertThat(replay(name).healthBetween(36, 75)).containsExactly(HealthStatus.NOT_READY);
         assertThat(replay(name).fired()).contains("proposals-failing");
+    }
+
+    /** Storage is slow from 17 s, and down from 115 s. A Replica is frozen from 62 to 95 s. */
+    @Test
+    void slowStorageOnTheSyncPathIsAnOutage() {
+        Replayed replay = replay("storage-slow");
+
+        assertThat(replay.healthBetween(3, 17)).containsExactly(HealthStatus.READY);
+        assertThat(replay.healthBetween(50, Replayed.END)).containsExactly(HealthStatus.NOT_READY);
+        for (int second : new int[] {62, 80, 110}) {
+            assertThat(replay.incidentAt(second).severity()).isEqualTo(Severity.PAGE);
+            assertThat(replay.incidentAt(second).firstCause().cause()).isEqualTo("sync-writes-late");
+        }
+        assertThat(replay.incidentAt(200).firstCause().cause()).isEqualTo("object-storage-failing");
     }
 
     @Test

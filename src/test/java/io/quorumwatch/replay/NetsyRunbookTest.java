@@ -16,6 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("simulation")
 class NetsyRunbookTest {
 
+    private static final String WRITE_ERRORS =
+            "netsy_primary_write_transactions_total{path=\"quorum\",result=\"error\"}";
+
     private final NetsyWatch watch = new NetsyWatch(3, null, Duration.ofSeconds(5));
     private final FakeNetsy cluster = watch.cluster();
 
@@ -45,6 +48,7 @@ class NetsyRunbookTest {
         3 | retries_total{operation="heartbeat_send"} | 0 | 1 | 4 | peer-retry-pressure | peer-retry-pressure | packet loss
         3 | retries_total{operation="receipt_send"} | 0 | 1 | 4 | peer-retry-pressure | peer-retry-pressure | packet loss
         3 | object_storage_reads_total{result="error"} | 0 | 1 | 2 | object-storage-reads-failing | object-storage-reads-failing | Do not restart
+        2 | primary_chunk_buffer_flushes_total{result="error"} | 0 | 0.2 | 2 | flushes-failing | object-storage-failing | Do not restart node-2
         3 | local_db_rebuilds_total | 1 | 0 | 1 | local-db-rebuilt | local-db-rebuilt | data volume
         1 | elector_primary_election_failures_total | 0 | 0.2 | 1 | primary-elections-failing | primary-election-failed | error field
         2 | primary_compaction_confirmation_failures_total | 0 | 0.01 | 16 | compaction-failing | compaction-stalled | rejects compaction
@@ -81,6 +85,43 @@ class NetsyRunbookTest {
             watch.watchFor(Duration.ofMinutes(11));
             assertThat(watch.incidents()).isEmpty();
         }
+    }
+
+    @Test
+    void writeErrorsAreAnOutageOnlyWhileNothingCommits() {
+        cluster.export("node-2", WRITE_ERRORS, 0, 1);
+        watch.watchFor(Duration.ofMinutes(2));
+        assertThat(watch.fired()).doesNotContain("commits-failing");
+
+        cluster.writeNothing();
+        expect(1, "commits-failing", "disk-full", "do not restart it before it has space");
+    }
+
+    @Test
+    void aBurstOfErrorsAndOneSlowWriteOnAnIdleClusterAreQuiet() {
+        cluster.writeNothing();
+        watch.watchFor(Duration.ofMinutes(1));
+        cluster.export("node-2", "netsy_primary_write_duration_seconds_sum{path=\"sync\"}", 9, 0);
+        cluster.export("node-2", "netsy_primary_write_duration_seconds_count{path=\"sync\"}", 1, 0);
+        cluster.export("node-2", WRITE_ERRORS, 0, 10);
+        watch.watchFor(Duration.ofSeconds(10));
+        cluster.export("node-2", WRITE_ERRORS, 100, 0);
+        watch.watchFor(Duration.ofMinutes(2));
+
+        assertThat(watch.incidents()).isEmpty();
+    }
+
+    @Test
+    void aReplicaLogsItsFullDisk() {
+        watch.follow("node-3");
+        for (int attempt = 0; attempt < 4; attempt++) {
+            watch.log("node-3", "\"failed to replicate record\" error=\"database or disk is full\"");
+            watch.watchFor(Duration.ofSeconds(5));
+        }
+
+        assertThat(firstCause().cause()).isEqualTo("disk-full");
+        assertThat(firstCause().subjects()).containsExactly("node-3");
+        assertThat(firstCause().supporting()).anyMatch(fact -> fact.contains("disk is full"));
     }
 
     @Test

@@ -38,8 +38,13 @@ final class ChecksParser {
                 "login",
                 "login-after");
         Protocol protocol = node.get("protocol").oneOf(List.of(Protocol.values()), Protocol.HTTP);
-        String path =
-                protocol == Protocol.HTTP || node.has("path") ? node.get("path").text() : "/";
+        boolean needsPath = protocol == Protocol.HTTP || protocol == Protocol.GRPC;
+        String path = needsPath || node.has("path") ? node.get("path").text() : "/";
+        if (protocol == Protocol.GRPC
+                && node.has("body")
+                && !node.get("body").text().matches("(\\p{XDigit}{2})*+")) {
+            throw node.get("body").invalid("a protobuf message in hexadecimal");
+        }
         if (!path.matches("/[\\w./~?&=:,+%{}-]*")) {
             throw node.get("path").invalid("a URL path such as /v1/kv/quorumwatch");
         }

@@ -7,6 +7,7 @@ import java.util.function.Function;
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Protocol implements Word {
     HTTP(spec -> new HttpCheck(spec.http())),
+    GRPC(spec -> new GrpcCheck(spec.http())),
     ZOOKEEPER(spec -> new ZooKeeperCheck()),
     POSTGRES(spec -> new PostgresCheck());
 
