@@ -205,6 +205,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: nothing is being committed although there is a leader{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: There is a leader and pending work, but the commit index is not advancing on any member. Check the disk of the leader (`iostat -x 1 5`), and that it reaches a majority of the members. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchCommitsFailing
+        expr: quorumwatch:condition_firing:alerting{condition="commits-failing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: The Primary fails every write{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Writes keep failing, and the committed revision does not advance. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCompactionBlocked
         expr: quorumwatch:condition_firing:alerting{condition="compaction-blocked"}
         labels:
@@ -317,6 +324,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the database is close to its quota{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The database uses more than 95 % of its quota. Writes are rejected once it reaches the quota. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchDatabaseWriteFailed
+        expr: quorumwatch:condition_firing:alerting{condition="database-write-failed"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node could not commit a write to its local database{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Object storage accepted the record, but the local commit failed. The node drains and accepts no more writes. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchDcsUnreachable
         expr: quorumwatch:condition_firing:alerting{condition="dcs-unreachable"}
         labels:
@@ -394,6 +408,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: The finalized head of the node is stale{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: It is more than 7200 behind the latest block. This text quotes default thresholds; the cluster's may differ. Check that L1 is finalizing, and that the rollup node of the node can reach its L1 endpoints. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchFlushesFailing
+        expr: quorumwatch:condition_firing:alerting{condition="flushes-failing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node cannot flush its chunk buffer{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Flushes keep failing, so committed records exist only on the nodes. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchFsyncSlow
         expr: quorumwatch:condition_firing:alerting{condition="fsync-slow"}
         labels:
@@ -821,6 +842,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node is not sending receipts{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The Replica's last receipt is more than 10 seconds older than the Primary's last write. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchReplicaWritesFailing
+        expr: quorumwatch:condition_firing:alerting{condition="replica-writes-failing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node cannot store the records that it receives{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The Replica logged more than 2 failed writes to its local database in 30 s. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchReplicasIneligible
         expr: quorumwatch:condition_firing:alerting{condition="replicas-ineligible"}
         labels:
@@ -940,6 +968,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: commits are blocked, because there is no synchronous standby{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: With synchronous_mode_strict, every commit waits until a standby confirms it. This text quotes default thresholds; the cluster's may differ. Run `patronictl list`, and bring back a streaming replica that does not have the tag nosync. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchSyncWritesLate
+        expr: quorumwatch:condition_firing:alerting{condition="sync-writes-late"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Writes miss their deadline because they wait for object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The mean duration of a synchronous write, including its wait in the Primary's queue, is above 5 s. This text quotes default thresholds; the cluster's may differ. Check the network from the node's host to object storage, and whether the bucket is throttled. If mode="sync" in netsy_object_storage_write_duration_seconds is as fast as usual, check the disk of the node and the write rate of its clients. Bring back any missing Replica, because quorum writes do not wait for object storage. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchTokenExpiring
         expr: quorumwatch:condition_firing:alerting{condition="token-expiring"}
         labels:
