@@ -21,8 +21,8 @@ final class AgentScenarios {
             new Scenario("wrong-certificate", AgentScenarios::wrongCertificate),
             new Scenario("api-server-busy", AgentScenarios::apiServerBusy),
             new Scenario("agent-gone", AgentScenarios::agentGone),
-            new Scenario("fleet", AgentScenarios::fleet),
-            new Scenario("fleet-split", AgentScenarios::fleetSplit));
+            Scenario.heavy("fleet", AgentScenarios::fleet),
+            Scenario.heavy("fleet-split", AgentScenarios::fleetSplit));
 
     static final Scenario API_SERVER_FROZEN = new Scenario("api-server-frozen", AgentScenarios::apiServerFrozen);
 

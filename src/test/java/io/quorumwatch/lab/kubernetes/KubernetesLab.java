@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -17,6 +18,9 @@ public final class KubernetesLab {
 
     /** Scenarios mostly wait, so several groups fit on two CPUs. */
     private static final int GROUPS_AT_ONCE = 4;
+
+    /** Held from a group's first heavy scenario until its pods are gone. */
+    private static final ReentrantLock HEAVY = new ReentrantLock(true);
 
     /** Scenarios that run in order on one site, which has the group's name. */
     private record Group(String name, List<Scenario> scenarios) {}
@@ -64,6 +68,7 @@ public final class KubernetesLab {
         System.exit(passed ? 0 : 1);
     }
 
+    @SuppressWarnings("LockNotBeforeTry") // the finally block releases it
     private static boolean run(Node node, Group group, Predicate<Scenario> chosen) {
         List<Scenario> scenarios = group.scenarios().stream().filter(chosen).toList();
         if (scenarios.isEmpty()) {
@@ -72,7 +77,14 @@ public final class KubernetesLab {
         boolean passed = true;
         try (Site site = new Site(node, group.name())) {
             for (Scenario scenario : scenarios) {
+                if (scenario.heavy() && !HEAVY.isHeldByCurrentThread()) {
+                    HEAVY.lock();
+                }
                 passed &= run(site, scenario);
+            }
+        } finally {
+            if (HEAVY.isHeldByCurrentThread()) {
+                HEAVY.unlock();
             }
         }
         return passed;

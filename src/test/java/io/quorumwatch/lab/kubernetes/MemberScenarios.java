@@ -99,8 +99,9 @@ final class MemberScenarios {
                     .download(member + "put", "{\"key\": \"" + key + "\", \"value\": \"" + value + "\"}")
                     .join();
         }
+        // On a busy node, the recorder's first discovery can time out.
         run(
-                "cp %2$s/record.yaml %1$s; (%3$s/bin/java -jar target/quorumwatch.jar record --config %1$s/record.yaml --to %1$s/recording --for 70s; touch %1$s/recorded) >%1$s/log/record.log 2>&1 &",
+                "cp %2$s/record.yaml %1$s; (for attempt in 1 2 3; do %3$s/bin/java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar target/quorumwatch.jar record --config %1$s/record.yaml --to %1$s/recording --for 70s && touch %1$s/recorded && break; done) >%1$s/log/record.log 2>&1 &",
                 STATE, Members.FILES, System.getProperty("java.home"));
         Time.sleep(Duration.ofSeconds(20));
         Supplier<JsonNode> named = () -> site.observer.notifications.stream()

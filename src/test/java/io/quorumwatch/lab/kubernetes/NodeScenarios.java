@@ -20,7 +20,7 @@ final class NodeScenarios {
             new Scenario("dead-node-majority", NodeScenarios::deadNodeMajority),
             new Scenario("deleted-node-majority", NodeScenarios::deletedNodeMajority),
             new Scenario("dead-node-two-of-five", NodeScenarios::deadNodeTwoOfFive),
-            new Scenario("agent-drain", NodeScenarios::agentDrain));
+            Scenario.heavy("agent-drain", NodeScenarios::agentDrain));
 
     private static final String DRAIN = "kubectl drain second --delete-emptydir-data --timeout 45s";
     private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";

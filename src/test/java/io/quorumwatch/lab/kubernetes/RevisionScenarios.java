@@ -16,7 +16,7 @@ final class RevisionScenarios {
             new Scenario("rollouts-after-rollback", RevisionScenarios::rolloutsAfterRollback),
             new Scenario("rollback-after-outage", RevisionScenarios::rollbackAfterOutage),
             new Scenario("never-formed", RevisionScenarios::neverFormed),
-            new Scenario("agent-upgrade", RevisionScenarios::agentUpgrade));
+            Scenario.heavy("agent-upgrade", RevisionScenarios::agentUpgrade));
 
     private RevisionScenarios() {}
 

@@ -24,9 +24,9 @@ final class SystemScenarios {
             new Scenario("patroni-dcs-full", SystemScenarios::patroniDcsFull),
             new Scenario("vault-rollout", SystemScenarios::vaultRollout),
             new Scenario("vault-all-sealed", SystemScenarios::vaultAllSealed),
-            new Scenario("zookeeper-rollout", SystemScenarios::zookeeperRollout),
-            new Scenario("zookeeper-two-evictions", SystemScenarios::zookeeperTwoEvictions),
-            new Scenario("namespace-deleted", SystemScenarios::namespaceDeleted));
+            Scenario.heavy("zookeeper-rollout", SystemScenarios::zookeeperRollout),
+            Scenario.heavy("zookeeper-two-evictions", SystemScenarios::zookeeperTwoEvictions),
+            Scenario.heavy("namespace-deleted", SystemScenarios::namespaceDeleted));
 
     private static final Members ZOOKEEPER =
             new Members("zookeeper", "coordination", "zookeeper", "zookeeper", Members.read("zookeeper"));
@@ -34,8 +34,8 @@ final class SystemScenarios {
     private static final Members PATRONI =
             new Members("patroni", "orders", "databases", "orders", Members.read("patroni"));
 
-    /** With this policy, only the guard's own decisions let pods go. */
-    private static final String FAIL = "--set guard.failurePolicy=Fail";
+    /** With this policy, only the guard's own decisions let pods go. ZooKeeper exports no start time, so a scrape must see each restart. */
+    private static final String FAIL = "--set 'guard.failurePolicy=Fail,config.clusters[0].poll-every=1s'";
 
     private static final String WITH_DCS =
             "--set 'guard.clusters={orders},config.clusters[0].parameters.dcs=dcs' --set-json"
