@@ -33,6 +33,20 @@ states:
     showValue: never
     legend: {showLegend: true}
 
+# A row for each series, coloured by its value: red is low. Zero has a colour, and only a gap has none.
+heatmap:
+  type: heatmap
+  defaults: {}
+  options:
+    calculate: false
+    rowsFrame: {layout: unknown}
+    color: {mode: scheme, scheme: RdYlGn, steps: 64, min: 0}
+    filterValues: {le: -1}
+    cellGap: 1
+    yAxis: {axisPlacement: left}
+    legend: {show: true}
+    tooltip: {mode: single}
+
 table:
   type: table
   defaults: {}

@@ -53,6 +53,17 @@ overview:
     queries:
       - expr: min by (watched) trusted<quorumwatch_failure_tolerance>
         legend: "{{watched}}"
+  # The gauge keeps its value during a stall, which must show as a gap.
+  - title: Participants per instance
+    concern: ROUND
+    needs: {condition: ROUND_STALL}
+    style: heatmap
+    wide: true
+    queries:
+      - expr: >-
+          min by (watched) trusted<quorumwatch_round_participants unless on (job, instance, watched)
+          quorumwatch_condition_firing{condition='round-stall'} == 1>
+        legend: "{{watched}}"
 
 # One cluster: its members, its workload (rounds, node components or messages), then consensus and storage.
 cluster:

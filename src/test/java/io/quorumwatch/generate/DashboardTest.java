@@ -54,10 +54,24 @@ class DashboardTest {
     void chartsHaveTitlesAndDoNotBridgeGaps() {
         assertThat(dashboard.findParents("targets"))
                 .allMatch(panel -> !panel.path("title").asText().isBlank())
-                .filteredOn(panel -> !panel.path("type").asText().equals("table"))
+                .filteredOn(panel -> !panel.path("type").asText().matches("table|heatmap"))
                 .extracting(panel ->
                         panel.at("/fieldConfig/defaults/custom/spanNulls").asText())
                 .containsOnly("false");
+    }
+
+    @Test
+    void theOverviewHasAHeatmapOfParticipantsWithARowPerInstance() {
+        assertThat(dashboard.path("panels"))
+                .filteredOn(panel -> panel.path("type").asText().equals("heatmap"))
+                .singleElement()
+                .satisfies(panel -> {
+                    assertThat(panel.at("/targets/0/expr").asText())
+                            .contains("by (watched)", "quorumwatch_round_participants")
+                            .doesNotContain("$watched");
+                    assertThat(panel.at("/targets/0/legendFormat").asText()).isEqualTo("{{watched}}");
+                    assertThat(panel.at("/options/calculate").asText()).isEqualTo("false");
+                });
     }
 
     @Test
