@@ -19,8 +19,8 @@ etcd: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-mi
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, message-invalid, cross-safety-violated, message-undeclared, message-unverified,
   messages-unread, finality-violated, chain-stalled, watcher-blind, cluster-not-ready,
-  nodes-disagree, blocks-unchecked, transactions-missing, safe-head-stale, finalized-head-stale,
-  rpc-rate-limited, checkpoint-failing]
+  node-behind, safe-message-unverified, nodes-disagree, blocks-unchecked, transactions-missing,
+  safe-head-stale, finalized-head-stale, rpc-rate-limited, checkpoint-failing]
 mosaik: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, no-serving-member, member-not-serving,

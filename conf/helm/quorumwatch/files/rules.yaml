@@ -148,7 +148,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node has no new blocks{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The latest block is more than 60 seconds old. The sequencer has stopped, or the node is not syncing. This text quotes default thresholds; the cluster's may differ. Compare the latest block of the node with another node. If both have stopped, check the sequencer; otherwise check this node's sync. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: No node of its chain has a block from the last 60 seconds. The sequencer has stopped, or the nodes are not syncing. This text quotes default thresholds; the cluster's may differ. Compare the latest block of the node with an independent node. If both have stopped, check the sequencer; otherwise check this node's sync. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchChainUnavailable
         expr: quorumwatch:condition_firing:alerting{condition="chain-unavailable"}
         labels:
@@ -611,6 +611,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: no member serves clients{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Every running voter is stalled, has no leader, fails its health check or does not accept new connections. Run `quorumwatch status` to see why each member fails, then check their disks (`df`) and certificates. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchNodeBehind
+        expr: quorumwatch:condition_firing:alerting{condition="node-behind"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node is behind another node of its chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: It trails by more than 30 blocks. Messages are checked against the other node. This text quotes default thresholds; the cluster's may differ. Check that the rollup node of the node is running, has peers and can reach the Engine API of the node. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeDeregistered
         expr: quorumwatch:condition_firing:alerting{condition="node-deregistered"}
         labels:
@@ -919,6 +926,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: The safe head of the node is stale{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: It is more than 3600 behind the latest block. Invalid blocks are not replaced until it advances. This text quotes default thresholds; the cluster's may differ. Check that the batcher is posting to L1, and that the rollup node of the node is deriving and cross-validating blocks. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchSafeMessageUnverified
+        expr: quorumwatch:condition_firing:alerting{condition="safe-message-unverified"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: A message on the node became safe or final without being verified{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The agent cannot read the referenced log. If the message is forged, the chain will no longer replace its block. This text quotes default thresholds; the cluster's may differ. A message became safe or final without being verified; it may still be valid. Find it in GET /api/v1/clusters/{{ $labels.watched }}/messages?status=pending,unwatched and compare it with its source log on an independent node. Then give the agent a node of the source chain that is in sync and serves that block's logs. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchServerRegistryIncomplete
         expr: quorumwatch:condition_firing:alerting{condition="server-registry-incomplete"}
         labels:

@@ -25,6 +25,8 @@ group-signals:
   unready: [*rpc]
   commit-index: [*rpc]
   head-age: [*rpc]
+  chain-head-age: [*rpc]
+  sync-gap: [*rpc]
   safe-head-age: [*rpc]
   finalized-head-age: [*rpc]
   blocks-unchecked: [*rpc]
@@ -34,6 +36,7 @@ group-signals:
   messages-invalid-safe: [*rpc]
   messages-undeclared: [*rpc]
   messages-undecided: [*rpc]
+  messages-unverified-safe: [*rpc]
   messages-disputed: [*rpc]
   transactions-missing: [*rpc]
   finality-broken: [*rpc]
@@ -42,6 +45,8 @@ group-signals:
 limits:
   # One unreachable node of two is that node's problem, not the agent's.
   blind-share: 0.5
+  # A minute of two-second blocks.
+  sync-gap-blocks: 30
 conditions:
   message-invalid:
     availability: not_ready
@@ -74,12 +79,18 @@ rules:
     summary: "A finalized block was replaced on {member}"
     description: "The node returns a different hash for a block that it had reported as finalized."
   chain-stalled:
-    value: head-age
+    value: chain-head-age
     above: head-age-seconds
     keep-firing: true
     availability: not_ready
     summary: "{member} has no new blocks"
-    description: "The latest block is more than {head-age-seconds} seconds old. The sequencer has stopped, or the node is not syncing."
+    description: "No node of its chain has a block from the last {head-age-seconds} seconds. The sequencer has stopped, or the nodes are not syncing."
+  node-behind:
+    concern: member
+    value: sync-gap
+    above: sync-gap-blocks
+    summary: "{member} is behind another node of its chain"
+    description: "It trails by more than {sync-gap-blocks} blocks. Messages are checked against the other node."
   message-unverified:
     value: messages-undecided
     above: message-undecided-seconds
@@ -87,6 +98,15 @@ rules:
     availability: affected
     summary: "A message on {member} cannot be verified"
     description: "The referenced log has been unavailable for more than {message-undecided-seconds} seconds."
+  safe-message-unverified:
+    concern: message
+    value: messages-unverified-safe
+    above: 0
+    for: {page: 30s}
+    keep-firing: true
+    summary: "A message on {member} became safe or final without being verified"
+    description: "The agent cannot read the referenced log. If the message is forged, the chain will no longer replace its block."
+    explains: [message-unverified]
   nodes-disagree:
     concern: message
     value: messages-disputed

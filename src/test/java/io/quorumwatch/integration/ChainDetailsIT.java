@@ -44,6 +44,30 @@ class ChainDetailsIT {
                 """.formatted(provider.serve(node));
     }
 
+    /** Each block's logs exceed the size limit of a scrape, and the second block's also the limit on results. */
+    @Test
+    void verifiesMessagesFromBlocksFullOfLogs() {
+        CrossChainMessage large = chain.send("x".repeat(9_000_000));
+        chain.mineUntil(Instant.now().minusSeconds(590));
+        CrossChainMessage small = chain.send("ten");
+        chain.repeatLastLog(70_000);
+        List<String> valid = List.of(chain.execute(large), chain.execute(small.withIndex(69_999)));
+        List<String> forged =
+                List.of(chain.execute(large.withPayload("a thousand")), chain.execute(small.withIndex(80_000)));
+
+        try (AgentProcess agent = AgentProcess.run(configuration())) {
+            Eventually.passes(
+                    "all are decided",
+                    Waiting.LIMIT,
+                    () -> Map.of("valid", valid, "invalid", forged)
+                            .forEach((status, transactions) -> assertThat(agent.http()
+                                            .get(MESSAGES + "?status=" + status)
+                                            .json()
+                                            .findValuesAsText("transaction_hash"))
+                                    .containsExactlyInAnyOrderElementsOf(transactions)));
+        }
+    }
+
     @Test
     void listsAndCountsMessagesAndComponents() {
         CrossChainMessage sent = chain.send("ten");

@@ -32,6 +32,8 @@ class InteropStoredDataTest {
         watch.nodeB.fails = call -> call.reads(1500);
         watch.nodeB.error = "denied for provider-key";
         watch.b.execute(watch.sentByA());
+        watch.b.execute(watch.a.send("x".repeat(100_000)));
+        watch.a.repeatLastLog(5);
         watch.forge();
         watch.watchFor(30);
         watch.b.reorganise(15);
@@ -42,7 +44,7 @@ class InteropStoredDataTest {
         LookReader replay = Profiles.load().readerFor(VirtualWatch.config(watch.yaml));
         assertThat(watch.recording.stream().map(look -> {
                     String body = PageText.of(Objects.requireNonNull(look.body()));
-                    assertThat(body).doesNotContain("provider-key");
+                    assertThat(body).doesNotContain("provider-key").doesNotContain("78".repeat(1000));
                     return replay.read(new Look(
                             look.watched(),
                             look.member(),

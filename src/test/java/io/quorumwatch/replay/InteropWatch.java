@@ -11,10 +11,10 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
+import io.quorumwatch.source.rpc.AnswerParser;
 import io.quorumwatch.source.rpc.Lane;
 import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.source.scrape.Inquiry;
@@ -35,9 +35,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,10 @@ final class InteropWatch implements AgentClock {
     final FakeChain b = new FakeChain(902, GENESIS);
     final FakeNode nodeA = new FakeNode(a);
     final FakeNode nodeB = new FakeNode(b);
+
+    /** A second node of chain a, which is a member only {@link #withSpare}. */
+    final FakeNode spare = new FakeNode(a);
+
     final VirtualWatch judge;
     final List<MemberReading> readings = new ArrayList<>();
     final List<Look> recording = new ArrayList<>();
@@ -75,7 +81,6 @@ final class InteropWatch implements AgentClock {
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparing(Event::at).thenComparingLong(Event::order));
     private final boolean recorded;
-    private final PageParser parser;
     private ClusterConfig cluster;
     private LookReader reader;
     private RpcSession session;
@@ -89,13 +94,20 @@ final class InteropWatch implements AgentClock {
 
     /** The chains are an hour old. Blocks are safe after a minute and finalized after half an hour. */
     InteropWatch(String parameters, boolean recorded) {
+        this(recorded, CONFIGURATION.replace("PARAMETERS", parameters));
+    }
+
+    static InteropWatch withSpare() {
+        return new InteropWatch(
+                false,
+                CONFIGURATION.replace("PARAMETERS", "") + "      - {name: spare, metrics: 'http://127.0.0.1:8546'}\n");
+    }
+
+    private InteropWatch(boolean recorded, String yaml) {
         this.recorded = recorded;
-        yaml = CONFIGURATION.replace("PARAMETERS", parameters);
+        this.yaml = yaml;
         judge = new VirtualWatch(yaml, now, profile -> FamilyFilter.NONE);
         startAgent();
-        parser = reader.format()
-                .parsers(reader.wantedFamilies(), ExpositionLimits.DEFAULT)
-                .get();
         passTime(Duration.ZERO);
     }
 
@@ -211,10 +223,15 @@ final class InteropWatch implements AgentClock {
     }
 
     private void exchange(MemberConfig member, Inquiry request, Consumer<PageResult> handler) {
-        FakeNode node = member.name().equals("a") ? nodeA : nodeB;
+        FakeNode node = switch (member.name()) {
+            case "a" -> nodeA;
+            case "spare" -> spare;
+            default -> nodeB;
+        };
         Inquiry inquiry = coordinator.limit(member.name(), request);
         String body = inquiry.next(null);
         FakeNode.Reply reply = body == null || node.down ? null : node.handle(body, now);
+        UnaryOperator<Map<String, String>> filter = session.resultFilter();
         events.add(new Event(body == null ? now : now.plus(node.latency), order++, () -> {
             if (reply == null) {
                 handler.accept(new PageResult(ScrapeFailure.REFUSED, Page.EMPTY));
@@ -222,12 +239,17 @@ final class InteropWatch implements AgentClock {
                 inquiry.refused(reply.status(), reply.retryAfter());
                 handler.accept(new PageResult(ScrapeFailure.BAD_STATUS, Page.EMPTY));
             } else {
-                handler.accept(parse(reply.body()));
+                handler.accept(parse(reply.body(), filter));
             }
         }));
     }
 
     PageResult parse(String body) {
+        return parse(body, result -> result);
+    }
+
+    private PageResult parse(String body, UnaryOperator<Map<String, String>> filter) {
+        PageParser parser = new AnswerParser(reader.wantedFamilies(), filter);
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         parser.reset();
         var unused = parser.accept(bytes, 0, bytes.length);

@@ -39,7 +39,9 @@ final class Calls {
             "transactionHash",
             "topics",
             "data",
-            "accessList");
+            "accessList",
+            LogFilter.KEPT,
+            LogFilter.PAYLOAD_HASH);
 
     private Calls() {}
 

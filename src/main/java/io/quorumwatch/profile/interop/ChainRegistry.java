@@ -55,6 +55,14 @@ final class ChainRegistry {
         return sources.get(chainId);
     }
 
+    /** The newest head that any node of the same chain has reported. */
+    Block bestHead(ChainFollower node, Block own) {
+        return all().stream()
+                .filter(other -> other.isIdentified() && Objects.equals(other.chainId(), node.chainId()))
+                .flatMap(other -> Stream.ofNullable(other.latest()))
+                .reduce(own, (best, other) -> other.timestamp() > best.timestamp() ? other : best);
+    }
+
     /** Whether another up-to-date node of the same chain is on a different fork. */
     boolean isForked(ChainFollower node) {
         return all().stream()

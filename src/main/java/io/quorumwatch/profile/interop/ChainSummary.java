@@ -25,6 +25,12 @@ record ChainSummary(ChainFollower chain, long now) {
     /** A fetch that takes longer than this is worth mentioning. */
     private static final long OVERDUE_SECONDS = 30;
 
+    /** Twice what a verification pass needs. */
+    private static final int MAX_RESPONSES = 8;
+
+    /** The time for a source node to restart and catch up. */
+    private static final long RESTART_SECONDS = 270;
+
     void addSignals(Signals.Builder signals) {
         signals.set(Signal.MESSAGES_OPEN, chain.messages.open().size());
         signals.set(Signal.MESSAGES_UNREAD, chain.unreadSeconds(now));
@@ -34,6 +40,9 @@ record ChainSummary(ChainFollower chain, long now) {
                         .mapToDouble(this::waitingSeconds)
                         .max()
                         .orElse(0));
+        long stuck = messages(this::isStuckAndSafe).count();
+        boolean restored = messages(this::isUnverifiedAndSafe).anyMatch(message -> message.since < message.loadedAt);
+        signals.set("messages-unverified-safe", stuck == 0 && restored ? Double.NaN : (double) stuck);
         signals.set(Signal.MESSAGES_INVALID, count(message -> message.status == MessageStatus.INVALID));
         signals.set(Signal.MESSAGES_INVALID_SAFE, count(message -> message.impact == Impact.CROSS_SAFE));
 
@@ -77,6 +86,18 @@ record ChainSummary(ChainFollower chain, long now) {
         return message.status == MessageStatus.PENDING || message.validity == Validity.UNKNOWN_CHAIN;
     }
 
+    private boolean isUnverifiedAndSafe(TrackedMessage message) {
+        Block safe = chain.heads.safe();
+        return isUnverified(message) && safe != null && message.execution.block() <= safe.number();
+    }
+
+    /** Leaves out messages that only wait for their turn in a backlog, or for a node that restarts. */
+    private boolean isStuckAndSafe(TrackedMessage message) {
+        return isUnverifiedAndSafe(message)
+                && (message.age(now) > RESTART_SECONDS
+                        || (message.pass != null && message.pass.responses > MAX_RESPONSES));
+    }
+
     /** The most important problems, within the length of a reading's complaint; null if there are none. */
     @Nullable
     String text(@Nullable String scrapeError) {
@@ -84,11 +105,13 @@ record ChainSummary(ChainFollower chain, long now) {
         if (chain.replacedFinalized() >= 0) {
             parts.add("finalized block " + chain.replacedFinalized() + " was replaced");
         }
-        Optional<TrackedMessage> worst = messages(message -> message.hasFailed() || message.age(now) > OVERDUE_SECONDS)
+        Optional<TrackedMessage> worst = messages(
+                        message -> message.hasFailed() || message.age(now) > OVERDUE_SECONDS || isStuckAndSafe(message))
                 .max(Comparator.comparing((TrackedMessage message) -> message.impact == Impact.CROSS_SAFE)
                         .thenComparing(TrackedMessage::isUndeclared)
-                        .thenComparing(message -> message.impact));
-        worst.map(ChainSummary::describe).ifPresent(parts::add);
+                        .thenComparing(message -> message.impact)
+                        .thenComparing(this::isStuckAndSafe));
+        worst.map(this::describe).ifPresent(parts::add);
         chain.coverage.unchecked().stream()
                 .filter(range -> range.reason() != ChainProgress.Reason.ACKNOWLEDGED)
                 .findFirst()
@@ -110,17 +133,21 @@ record ChainSummary(ChainFollower chain, long now) {
                 : truncate(text.length() + transaction.length() <= MAX_TEXT ? text + transaction : text);
     }
 
-    private static String describe(TrackedMessage message) {
+    private String describe(TrackedMessage message) {
         String problem = message.validity.text();
         if (message.isUndeclared() && message.impact == Impact.NONE) {
             problem = "is not in its transaction's access list";
+        } else if (isStuckAndSafe(message)) {
+            problem =
+                    (chain.heads.isSettled(message.execution.block()) ? "is finalized" : "is safe") + " but unverified";
         } else if (message.isUndecided()) {
             problem = Validity.PENDING.text();
         }
         Identifier id = message.identifier();
         return (message.impact == Impact.DISPUTED || message.impact == Impact.SAFETY_DISPUTED ? "nodes disagree: " : "")
                 + "block " + message.execution.block() + " log " + message.execution.logIndex() + " " + problem
-                + (id == null ? "" : " (" + id.text() + ")");
+                + (id == null ? "" : " (" + id.text() + ")")
+                + (message.error != null && isUnverified(message) ? ": " + message.error : "");
     }
 
     private static String truncate(String text) {

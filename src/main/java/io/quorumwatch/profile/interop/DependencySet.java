@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -28,7 +30,7 @@ final class DependencySet {
     /** After this long, undecided messages in finalized blocks make way for a waiting backfill. */
     private static final long EVICT_SECONDS = 600;
 
-    /** Messages this close to the head are verified on the head lane. */
+    /** Messages this close to the head are verified on the head lane, until a call for them fails. */
     private static final int URGENT_BLOCKS = 64;
 
     private static final long MAX_LOOK_BACK_SECONDS = Duration.ofHours(12).toSeconds();
@@ -70,7 +72,7 @@ final class DependencySet {
         for (ChainFollower chain : chains.all()) {
             long urgentAbove = chain.heads.height() - URGENT_BLOCKS;
             for (TrackedMessage message : chain.messages.active()) {
-                Lane own = message.execution.block() > urgentAbove ? Lane.HEAD : Lane.BACKFILL;
+                Lane own = message.execution.block() > urgentAbove && message.error == null ? Lane.HEAD : Lane.BACKFILL;
                 for (TrackedMessage.Fetch fetch : message.fetches) {
                     if (own == lane && fetch.node().equals(node)) {
                         evidence.add(fetch.call());
@@ -80,6 +82,22 @@ final class DependencySet {
         }
         return Stream.concat(
                 Stream.concat(status, evidence.stream()), hasRoom(node, lane) ? node.scanCalls(lane) : Stream.empty());
+    }
+
+    /** Keeps the source logs that messages are waiting for. */
+    LogFilter logFilter() {
+        Map<String, Set<Long>> wanted = new HashMap<>();
+        for (ChainFollower chain : chains.all()) {
+            for (TrackedMessage message : chain.messages.active()) {
+                Block source = message.pass == null ? null : message.pass.source;
+                Identifier id = message.identifier();
+                if (source != null && id != null) {
+                    wanted.computeIfAbsent(source.hash(), hash -> new HashSet<>())
+                            .add(id.logIndex());
+                }
+            }
+        }
+        return new LogFilter(wanted);
     }
 
     private boolean hasRoom(ChainFollower chain, Lane lane) {

@@ -26,12 +26,12 @@ record Execution(
                 Hex.hash(Block.text(log, "blockHash")),
                 Hex.number(Block.text(log, "logIndex")),
                 Hex.hash(Block.text(log, "transactionHash")),
-                ExecutingMessage.read(topics(log), Objects.toString(log.get("data"), "")));
+                ExecutingMessage.read(topics(log.get("topics")), Objects.toString(log.get("data"), "")));
     }
 
     /** Whether a log, which may come from unfiltered receipts, is an executing message. */
     static boolean matches(Labels log) {
-        List<String> topics = topics(log);
+        List<String> topics = topics(log.get("topics"));
         return isFrom(log, ExecutingMessage.INBOX)
                 && !topics.isEmpty()
                 && topics.get(0).equalsIgnoreCase(ExecutingMessage.EVENT);
@@ -41,8 +41,7 @@ record Execution(
         return address.equalsIgnoreCase(log.get("address"));
     }
 
-    static List<String> topics(Labels log) {
-        String topics = log.get("topics");
+    static List<String> topics(@Nullable String topics) {
         return topics == null || topics.isEmpty() ? List.of() : List.of(topics.split(" "));
     }
 

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,11 +51,14 @@ public final class InteropDeriver implements Deriver, RpcSession {
             "cross-safety-violated",
             "message-undeclared",
             "message-unverified",
+            "safe-message-unverified",
             "nodes-disagree",
             "blocks-unchecked",
             "transactions-missing");
 
     private static final Pattern REPLACED_BLOCK = Pattern.compile("block (\\d{1,18}) was (?:final|replaced)");
+
+    private static final long IDENTIFY_SECONDS = 15;
 
     private final String cluster;
     private final InteropSettings settings;
@@ -65,6 +69,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
     private @Nullable Path checkpointFile;
     private boolean checkpointFailing;
     private long checkpointLostUntil;
+    private long firstHeadAt = Long.MAX_VALUE;
 
     /** A scraped node must not be able to pose as a recording, which speaks for all members. */
     private boolean live;
@@ -96,7 +101,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
     @Override
     public Inquiry inquiry(MemberConfig member) {
         live = true;
-        return previous -> previous == null ? Question.body(List.of(Calls.head())) : null;
+        return unused -> Question.body(List.of(Calls.head()));
     }
 
     /** Whether the response to a scrape contains a block. */
@@ -162,10 +167,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
             if (!live && response.id().equals(LegacyRecording.HEAD)) {
                 legacy.accept(member, responses);
             }
-            signals.set(Signal.COMMIT_INDEX, (double) head.number());
-            signals.set(
-                    Signal.HEAD_AGE,
-                    Math.max(0, (look.answeredAt().toEpochMilli() - 1000 * head.timestamp()) / 1000.0));
+            addHeadSignals(signals, set.chains.get(member), head, look.answeredAt());
         }
         ChainFollower chain = set.chains.get(member);
         chain.updateProgress(set.now());
@@ -182,6 +184,24 @@ public final class InteropDeriver implements Deriver, RpcSession {
         publish(chain);
         chain.advance(settings.acknowledgedUntil());
         return new Derivation(Scope.ALL, signals.build(), null, null, Map.of(), text, false);
+    }
+
+    private void addHeadSignals(Signals.Builder signals, ChainFollower node, Block head, Instant now) {
+        firstHeadAt = Math.min(firstHeadAt, set.now());
+        Block best = set.chains.bestHead(node, head);
+        double chainAge = age(best, now);
+        // At the start, a member that has not named its chain yet may turn out to be a better node of this one.
+        boolean undecided = chainAge > IDENTIFY_SECONDS
+                && set.now() - firstHeadAt < IDENTIFY_SECONDS
+                && !set.chains.all().stream().allMatch(ChainFollower::isIdentified);
+        signals.set(Signal.COMMIT_INDEX, (double) head.number());
+        signals.set(Signal.HEAD_AGE, age(head, now));
+        signals.set(Signal.SYNC_GAP, (double) Math.max(0, best.number() - head.number()));
+        signals.set("chain-head-age", undecided ? Double.NaN : chainAge);
+    }
+
+    private static double age(Block block, Instant now) {
+        return Math.max(0, (now.toEpochMilli() - 1000 * block.timestamp()) / 1000.0);
     }
 
     @Override
@@ -203,6 +223,11 @@ public final class InteropDeriver implements Deriver, RpcSession {
     @Override
     public boolean needsOwnRequest(Question call) {
         return call.id().startsWith(Calls.RANGE);
+    }
+
+    @Override
+    public UnaryOperator<Map<String, String>> resultFilter() {
+        return set.logFilter();
     }
 
     @Override

@@ -200,7 +200,11 @@ record MessageVerifier(ChainRegistry chains, InteropSettings settings, MessageEv
 
     private static void fetch(
             TrackedMessage message, Pass pass, ChainFollower node, Question call, Consumer<RpcResponse> handler) {
-        message.fetches.add(new Fetch(node, pass.impact == Impact.NONE ? call : Calls.fresh(call), handler));
+        message.fetches.add(new Fetch(node, pass.impact == Impact.NONE ? call : Calls.fresh(call), response -> {
+            pass.responses++;
+            message.error = response.failed() ? response.error() : message.error;
+            handler.accept(response);
+        }));
     }
 
     private void setStatus(ChainFollower chain, TrackedMessage message, MessageStatus status, long now) {

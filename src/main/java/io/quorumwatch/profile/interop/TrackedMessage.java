@@ -71,6 +71,7 @@ final class TrackedMessage {
         Validity log = Validity.PENDING;
         boolean needsReceipts;
         boolean logsEmpty;
+        int responses;
 
         /** The log appears to be missing, but only empty responses say so. */
         boolean unproven;
@@ -109,6 +110,10 @@ final class TrackedMessage {
     Pass pass = new Pass(Impact.NONE, Validity.PENDING);
 
     List<Fetch> fetches = List.of();
+
+    /** The latest error of a call for its headers or logs. */
+    @Nullable
+    String error;
 
     /** Whether the evidence has changed since the message was last evaluated. */
     boolean dirty = true;

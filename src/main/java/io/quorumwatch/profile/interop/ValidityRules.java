@@ -2,6 +2,7 @@ package io.quorumwatch.profile.interop;
 
 import io.quorumwatch.source.exposition.Labels;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,10 +58,12 @@ final class ValidityRules {
         Identifier id = message.refersTo();
         for (Labels log : logs) {
             if (Execution.isFrom(log, id.origin()) && Hex.number(Block.text(log, "logIndex")) == id.logIndex()) {
-                String payload = MessageHash.ofPayload(Execution.topics(log), Block.text(log, "data"));
+                String payload = Objects.requireNonNullElseGet(
+                        log.get(LogFilter.PAYLOAD_HASH),
+                        () -> MessageHash.ofPayload(Execution.topics(log.get("topics")), Block.text(log, "data")));
                 return payload.equals(message.payloadHash()) ? Validity.VALID : Validity.PAYLOAD_MISMATCH;
             }
         }
-        return Validity.LOG_MISSING;
+        return LogFilter.covers(logs, id.logIndex()) ? Validity.LOG_MISSING : Validity.PENDING;
     }
 }

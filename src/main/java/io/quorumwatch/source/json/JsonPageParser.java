@@ -96,6 +96,10 @@ public abstract class JsonPageParser implements PageParser {
         return failure == null;
     }
 
+    protected final void fail(ScrapeFailure reason) {
+        failure = reason;
+    }
+
     @Override
     public void reset() {
         parser = null;

@@ -2,19 +2,26 @@ package io.quorumwatch.source.rpc;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.json.JsonPageParser;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads answers of JSON-RPC, alone or in batches, and several bodies in a row as one page. Each answer becomes a sample of
  * {@link #ANSWER}, behind it one of {@link #RESULT} for each object that it brings, whose wanted fields are labels; a field with things in
  * it has all their texts, a blank between each. An error becomes one of {@link #ERROR}.
+ *
+ * <p>Each result passes a filter as soon as it ends, and equal results are kept once, so a response may be far larger than the memory.
  */
 public final class AnswerParser extends JsonPageParser {
 
@@ -33,8 +40,13 @@ public final class AnswerParser extends JsonPageParser {
     /** Ends each object within a field, so that the entries of an access list stay apart. */
     public static final String END_OF_OBJECT = ";";
 
-    /** A block's data can be many megabytes long as a text; the body's own bound comes before that. */
+    /** Memory expansion limits one log to 14 MB at 500 million gas, which is 28 million characters. */
     private static final int LONGEST_TEXT = 32_000_000;
+
+    /** Bounds the memory for one response, in characters. Each sample also counts as {@link #OVERHEAD}. */
+    private static final int MAX_HELD = 48_000_000;
+
+    private static final int OVERHEAD = 200;
 
     /** Three times the logs in a block of 100 million gas, at about 10,000 gas each. */
     private static final int MOST_SAMPLES = 30_000;
@@ -43,7 +55,13 @@ public final class AnswerParser extends JsonPageParser {
     private static final int LONGEST_COMPLAINT = 4000;
 
     private final Set<String> wanted;
-    private final List<Map<String, StringBuilder>> results = new ArrayList<>();
+    private final UnaryOperator<Map<String, String>> filter;
+    private final Set<Map<String, String>> results = new LinkedHashSet<>();
+
+    /** The result that is being read, on top of its receipt if it has one. */
+    private final Deque<Map<String, StringBuilder>> open = new ArrayDeque<>();
+
+    private long held;
 
     /** The depth of the answer's own fields: one less where it does not come in a batch; 0 between answers. */
     private int answers;
@@ -54,8 +72,6 @@ public final class AnswerParser extends JsonPageParser {
     /** The depth of the receipt whose log is being read as a result of its own; 0 otherwise. */
     private int receipt;
 
-    private int receiptIndex;
-    private int current;
     private boolean isNull;
     private String id = "";
     private boolean hasResult;
@@ -64,9 +80,10 @@ public final class AnswerParser extends JsonPageParser {
     private boolean hasAnswered;
 
     /** @param wanted the fields of results that are needed */
-    public AnswerParser(Set<String> wanted) {
+    public AnswerParser(Set<String> wanted, UnaryOperator<Map<String, String>> filter) {
         super(LONGEST_TEXT, MOST_SAMPLES);
         this.wanted = Set.copyOf(wanted);
+        this.filter = filter;
     }
 
     @Override
@@ -74,11 +91,13 @@ public final class AnswerParser extends JsonPageParser {
         super.reset();
         answers = 0;
         hasAnswered = false;
+        held = 0;
         beginAnswer();
     }
 
     private void beginAnswer() {
         results.clear();
+        open.clear();
         receipt = 0;
         isNull = false;
         result = 0;
@@ -108,6 +127,9 @@ public final class AnswerParser extends JsonPageParser {
             case END_OBJECT -> end();
             default -> readValue(from.getText());
         }
+        if (held > MAX_HELD) {
+            fail(ScrapeFailure.TOO_LARGE);
+        }
     }
 
     private void begin() {
@@ -119,13 +141,11 @@ public final class AnswerParser extends JsonPageParser {
         beginPart();
         if (result != 0 && receipt == 0 && depth() == result + 2 && "logs".equals(field(result))) {
             receipt = result;
-            receiptIndex = current;
             result = 0;
         }
         if (result == 0 && depth() > answers && "result".equals(field(answers)) && hasRoomFor(results.size() + 2)) {
             result = depth();
-            current = results.size();
-            results.add(new LinkedHashMap<>());
+            open.push(new LinkedHashMap<>());
         }
     }
 
@@ -140,14 +160,27 @@ public final class AnswerParser extends JsonPageParser {
     private void end() {
         if (depth() == result) {
             result = receipt;
-            current = receiptIndex;
             receipt = 0;
+            Map<String, String> fields = new LinkedHashMap<>();
+            open.pop().forEach((field, text) -> fields.put(field, text.toString()));
+            held -= length(fields);
+            keep(filter.apply(fields));
         } else if (result != 0) {
             readValue(END_OF_OBJECT);
         } else if (depth() == answers) {
             tell();
             answers = 0;
         }
+    }
+
+    private void keep(Map<String, String> fields) {
+        if (results.add(fields)) {
+            held += OVERHEAD + length(fields);
+        }
+    }
+
+    private static long length(Map<String, String> fields) {
+        return fields.values().stream().mapToLong(String::length).sum();
     }
 
     private void readValue(String text) {
@@ -162,7 +195,8 @@ public final class AnswerParser extends JsonPageParser {
         } else if (result != 0) {
             String part = field(result);
             if (part != null && wanted.contains(part)) {
-                StringBuilder said = results.get(current).computeIfAbsent(part, name -> new StringBuilder());
+                StringBuilder said = open.element().computeIfAbsent(part, name -> new StringBuilder());
+                held += text.length() + (said.isEmpty() ? 0 : 1);
                 said.append(said.isEmpty() ? "" : " ").append(text);
             }
         }
@@ -176,7 +210,7 @@ public final class AnswerParser extends JsonPageParser {
                 hasResult = true;
                 isNull = isNothing;
                 if (!isNothing) {
-                    results.add(Map.of("value", new StringBuilder(text)));
+                    keep(Map.of("value", text));
                 }
             }
             case "error" -> error = isNothing ? error : shortened(text);
@@ -203,15 +237,16 @@ public final class AnswerParser extends JsonPageParser {
     /** Who neither brings a result nor says why not has not answered. */
     private void tell() {
         hasAnswered |= hasResult || error != null;
+        held += OVERHEAD + id.length() + (error == null ? 0 : error.length());
         if (error != null) {
             add(ERROR, List.of("id", id, "message", error), code);
         } else if (hasResult) {
             add(ANSWER, isNull ? List.of("id", id, NULL, "true") : List.of("id", id), results.size());
-            for (Map<String, StringBuilder> each : results) {
+            for (Map<String, String> each : results) {
                 List<String> labels = new ArrayList<>(List.of("id", id));
                 each.forEach((field, text) -> {
                     labels.add(field);
-                    labels.add(text.toString());
+                    labels.add(text);
                 });
                 add(RESULT, labels, 1);
             }

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,11 @@ public interface RpcSession {
 
     /** Whether a call is too expensive to share a batch. */
     boolean needsOwnRequest(Question call);
+
+    /** Reduces each result of the response to a request that is sent now; see {@link AnswerParser}. */
+    default UnaryOperator<Map<String, String>> resultFilter() {
+        return result -> result;
+    }
 
     /** A token that is appended to each call's ID, by which the session recognises responses that became obsolete in flight. */
     String epoch(String member);

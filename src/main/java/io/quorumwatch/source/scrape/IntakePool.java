@@ -18,7 +18,6 @@ final class IntakePool implements AutoCloseable {
     private static final int MOST_WAITING = 32;
 
     private final PageFormat format;
-    private final int mostBytes;
     private final Supplier<PageIntake> maker;
     private final Deque<PageIntake> free = new ArrayDeque<>();
     private boolean closed;
@@ -29,7 +28,6 @@ final class IntakePool implements AutoCloseable {
 
     IntakePool(PageFormat format, Supplier<PageParser> parsers, ScrapeSettings settings) {
         this.format = format;
-        this.mostBytes = settings.bodyBytes();
         this.maker = () -> new PageIntake(parsers.get(), settings);
     }
 
@@ -37,11 +35,6 @@ final class IntakePool implements AutoCloseable {
     @Nullable
     ScrapeFailure refusal(int status) {
         return format.refusal(status);
-    }
-
-    /** The most bytes that an answer may have. */
-    int mostBytes() {
-        return mostBytes;
     }
 
     PageIntake borrow() {

@@ -6,8 +6,6 @@ import io.quorumwatch.source.exposition.Page;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** How far one look has come. */
@@ -23,8 +21,6 @@ final class LookProgress {
     static final int MOST_TIMES_LONGER = 5;
 
     private final Instant askedAt;
-    private final long askedNanos;
-    private final long halfTimeNanos;
     private long deadlineNanos;
     private int timesLonger;
     private final boolean extra;
@@ -34,10 +30,7 @@ final class LookProgress {
     private @Nullable PageIntake intake;
     private long arrivedBytes;
 
-    /** The answers as they were written, as long as all are kept. */
-    private final List<ByteBuffer> bodies = new ArrayList<>();
-
-    private boolean lacksBody;
+    private @Nullable ByteBuffer body;
     private int requests;
 
     /** Set while the body of an error response is read, which can no longer change the outcome. */
@@ -48,14 +41,12 @@ final class LookProgress {
     ByteBuffer errorBody;
 
     /** Null when the member shows a page. */
-    private final @Nullable Conversation conversation;
+    private final @Nullable String question;
 
     /** @param inquiry what the member is asked; null when it shows a page */
     LookProgress(Instant askedAt, long askedNanos, Duration timeout, boolean extra, @Nullable Inquiry inquiry) {
         this.askedAt = askedAt;
-        this.askedNanos = askedNanos;
-        this.halfTimeNanos = timeout.toNanos() / 2;
-        this.conversation = inquiry == null ? null : new Conversation(inquiry);
+        this.question = inquiry == null ? null : inquiry.next(null);
         this.deadlineNanos = askedNanos + timeout.toNanos();
         this.extra = extra;
         // The kernel closes a dying process's sockets one by one: it may still take a connection that it resets at
@@ -70,7 +61,7 @@ final class LookProgress {
     /** What is to be asked; null when the member shows a page. */
     @Nullable
     String question() {
-        return conversation == null ? null : conversation.question();
+        return question;
     }
 
     /** Another request goes out; what comes of earlier ones means nothing from now on. Answers its number. */
@@ -81,22 +72,6 @@ final class LookProgress {
 
     boolean isAbout(int request) {
         return requests == request;
-    }
-
-    /** Goes on to the next question; returns whether there is one, and half of the time and of the room is left for it. */
-    boolean advance(Page answer, long nowNanos, long mostBytes) {
-        return conversation != null
-                && conversation.advance(answer, nowNanos - askedNanos > halfTimeNanos || arrivedBytes > mostBytes / 2);
-    }
-
-    /** Whether the look has answers enough to stand although its last question has failed. */
-    boolean stands(ScrapeFailure failure) {
-        return conversation != null && conversation.stands(failure);
-    }
-
-    /** All that was read, the last of which is this. */
-    Page page(Page last) {
-        return conversation == null ? last : conversation.page();
     }
 
     /** Puts the deadline off if it was noticed late, for the lateness may be ours alone; returns whether it did. */
@@ -155,32 +130,17 @@ final class LookProgress {
             arrivedBytes += intake.arrived();
             ByteBuffer copy = intake.takeCopy();
             if (isWhole) {
-                keep(copy);
+                body = copy;
             }
             intakes.giveBack(intake);
             intake = null;
         }
     }
 
-    private void keep(@Nullable ByteBuffer copy) {
-        if (copy == null) {
-            lacksBody = true;
-            bodies.clear();
-        } else if (!lacksBody) {
-            bodies.add(copy);
-        }
-    }
-
     /** The page as it was written; null when it was not kept as a whole. */
     @Nullable
     ByteBuffer body() {
-        if (bodies.size() < 2) {
-            return bodies.isEmpty() ? null : bodies.get(0);
-        }
-        ByteBuffer whole = ByteBuffer.allocate(
-                bodies.stream().mapToInt(ByteBuffer::remaining).sum());
-        bodies.forEach(whole::put);
-        return whole.flip();
+        return body;
     }
 
     /** The look itself, when it has ended. */

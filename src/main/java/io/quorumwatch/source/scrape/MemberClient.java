@@ -291,9 +291,6 @@ final class MemberClient {
         PageResult result = intake.finish();
         ScrapeFailure failure = result.failure();
         LookError error = failure == null ? null : intake.error(failure);
-        if (inquiry != null) {
-            asking.release(intakes, failure == null);
-        }
         if (error != null) {
             end(asking, error, result.page());
             return;
@@ -302,11 +299,7 @@ final class MemberClient {
             // The member closes now, as it said: not to be taken for news.
             open = null;
         }
-        if (asking.advance(result.page(), clock.nanos(), intakes.mostBytes())) {
-            ask(asking);
-        } else {
-            end(asking, null, asking.page(result.page()));
-        }
+        end(asking, null, result.page());
     }
 
     /**
@@ -336,11 +329,7 @@ final class MemberClient {
         LookError told = isAnothers
                 ? new LookError(ScrapeFailure.BAD_STATUS, "status " + ending.status())
                 : Objects.requireNonNullElse(ending.refusal, error);
-        if (ending.stands(told.reason())) {
-            listener.ended(ending, null, ending.page(page));
-        } else {
-            listener.ended(ending, told, page);
-        }
+        listener.ended(ending, told, page);
     }
 
     private void closeConnection() {

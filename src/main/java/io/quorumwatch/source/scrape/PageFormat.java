@@ -39,7 +39,7 @@ public enum PageFormat implements Word {
     ANSWERS("JSON-RPC response") {
         @Override
         public Supplier<PageParser> parsers(Set<String> wanted, ExpositionLimits limits) {
-            return () -> new AnswerParser(wanted);
+            return () -> new AnswerParser(wanted, result -> result);
         }
 
         /** Providers send JSON-RPC errors with these statuses too. */

@@ -5,6 +5,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.rpc.AnswerParser;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.source.rpc.Checkpointer;
 import io.quorumwatch.source.rpc.Lane;
@@ -20,7 +21,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,12 +38,19 @@ final class RpcFollower {
     private static final Logger logger = LoggerFactory.getLogger(RpcFollower.class);
     private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
 
+    /** As long as op-geth allows itself for a response. */
+    private static final Duration MIN_BACKFILL_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A block of 500 million gas holds 1.3 million logs, or 550 MB of JSON. The parser bounds the memory. */
+    private static final int MAX_RESPONSE_BYTES = 1 << 30;
+
     private final RpcSession session;
     private final RpcCoordinator coordinator;
     private final @Nullable Checkpointer checkpointer;
-    private final Duration timeout;
+    private final Duration scrapeTimeout;
     private final Connector connector;
-    private final IntakePool intakes;
+    private final Set<String> fields;
+    private final ScrapeSettings settings;
     private final Timers timers;
     private final AgentClock clock;
     private final Alarm dispatch;
@@ -60,11 +71,17 @@ final class RpcFollower {
         coordinator = new RpcCoordinator(session, settings.keptBytes() > 0, clock);
         Path file = session.checkpointFile();
         checkpointer = file == null ? null : new Checkpointer(vertx, session, file, clock);
-        timeout = Collections.max(List.of(MIN_TIMEOUT, cluster.scrapeTimeout()));
-        connector = new Connector(vertx, timeout, settings);
-        intakes = new IntakePool(reader.format(), reader.wantedFamilies(), settings.keeping(0));
+        scrapeTimeout = cluster.scrapeTimeout();
+        connector = new Connector(vertx, timeout(Lane.HEAD), settings);
+        fields = reader.wantedFamilies();
+        this.settings =
+                new ScrapeSettings(MAX_RESPONSE_BYTES, settings.limits(), settings.gzip(), settings.userAgent(), 0);
         timers = Timers.of(vertx);
         dispatch = new Alarm(timers, clock, this::dispatch);
+    }
+
+    private Duration timeout(Lane lane) {
+        return Collections.max(List.of(lane == Lane.HEAD ? MIN_TIMEOUT : MIN_BACKFILL_TIMEOUT, scrapeTimeout));
     }
 
     /** Returns null if the cluster's profile needs only scrapes. */
@@ -101,7 +118,6 @@ final class RpcFollower {
         exchange.unregister(name);
         retain(List.of());
         dispatch.cancel();
-        intakes.close();
         return checkpointer == null ? connector.close() : Future.join(connector.close(), checkpointer.stop());
     }
 
@@ -147,26 +163,25 @@ final class RpcFollower {
         private final MemberClient client;
         private final Alarm deadline = new Alarm(timers, clock, this::expire);
         private final Alarm pause = new Alarm(timers, clock, RpcFollower.this::dispatchSoon);
+        private UnaryOperator<Map<String, String>> filter = result -> result;
+        private final IntakePool intakes = new IntakePool(
+                PageFormat.ANSWERS, () -> new AnswerParser(fields, result -> filter.apply(result)), settings);
         private @Nullable String body;
 
         LaneClient(MemberConfig member, Endpoint target, Lane lane) {
             this.member = member;
             this.lane = lane;
             client = new MemberClient(
-                    target,
-                    coordinator.limit(member.name(), previous -> previous == null ? body : null),
-                    connector,
-                    intakes,
-                    clock,
-                    this);
+                    target, coordinator.limit(member.name(), unused -> body), connector, intakes, clock, this);
         }
 
         void send() {
             String next = coordinator.next(member.name(), lane);
             if (next != null) {
                 body = next;
-                deadline.setIn(timeout);
-                client.look(timeout, false);
+                filter = session.resultFilter();
+                deadline.setIn(timeout(lane));
+                client.look(timeout(lane), false);
             }
         }
 
@@ -209,6 +224,7 @@ final class RpcFollower {
             deadline.cancel();
             pause.cancel();
             client.stop();
+            intakes.close();
             coordinator.remove(member.name());
         }
     }

@@ -9,13 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AnswerParserTest {
 
-    private final AnswerParser parser = new AnswerParser(Set.of("number", "topics", "accessList"));
+    private final AnswerParser parser = new AnswerParser(Set.of("number", "topics", "accessList"), result -> result);
 
     private PageResult read(String body, int piece) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
@@ -103,11 +106,25 @@ class AnswerParserTest {
 
     @Test
     void resultsWithoutEndAreGivenUpBeforeTheyFillTheMemory() {
-        String many = "{\"id\": \"a\", \"result\": [" + "{},".repeat(40_000);
+        String many = IntStream.range(0, 40_000)
+                .mapToObj(i -> "{\"number\":" + i + "},")
+                .collect(Collectors.joining("", "{\"id\": \"a\", \"result\": [", ""));
         byte[] bytes = many.getBytes(StandardCharsets.UTF_8);
         parser.reset();
 
         assertThat(parser.accept(bytes, 0, bytes.length)).isEqualTo(ScrapeFailure.TOO_MANY_SAMPLES);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"id": "a", "result": {"topics": [ | "TEXT",
+        {"id": "a", "result": 1}           | {"id": "TEXT", "result": 1}
+        {"id": "a", "result": 1}           | {"id": "a", "result": "TEXT"}
+        """)
+    void textWithoutEndIsGivenUpBeforeItFillsTheMemory(String start, String repeated) {
+        String body = start + repeated.replace("TEXT", "a".repeat(1_000_000)).repeat(50);
+
+        assertThat(read(body, 65_536).failure()).isEqualTo(ScrapeFailure.TOO_LARGE);
     }
 
     @Test

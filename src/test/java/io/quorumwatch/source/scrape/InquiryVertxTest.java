@@ -1,7 +1,6 @@
 package io.quorumwatch.source.scrape;
 
 import static io.quorumwatch.source.scrape.ScrapeFixture.HARDLY_EVER;
-import static io.quorumwatch.source.scrape.ScrapeFixture.OFTEN;
 import static io.quorumwatch.source.scrape.ScrapeFixture.SHORT_TIMEOUT;
 import static io.quorumwatch.source.scrape.ScrapeFixture.TIMEOUT;
 import static io.quorumwatch.source.scrape.ScrapeFixture.asked;
@@ -24,19 +23,17 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Looks at members that are asked: several requests, one page. */
+/** Scrapes that post a request. */
 @ExtendWith(VertxExtension.class)
 class InquiryVertxTest {
 
     private final Queue<String> questions = new ConcurrentLinkedQueue<>();
-    private final Queue<String> connections = new ConcurrentLinkedQueue<>();
 
     /** A member that hears each question, and answers as it is told. */
     private MemberConfig member(Vertx vertx, BiConsumer<HttpServerRequest, String> answer) throws Exception {
         HttpServer server = vertx.createHttpServer()
                 .requestHandler(request -> request.bodyHandler(body -> {
                     questions.add(request.method() + " " + request.getHeader("content-type") + " " + body);
-                    connections.add(request.remoteAddress().toString());
                     answer.accept(request, body.toString());
                 }))
                 .listen(0, "127.0.0.1")
@@ -57,44 +54,13 @@ class InquiryVertxTest {
     }
 
     @Test
-    void asksOneQuestionAfterTheOtherOnOneConnection(Vertx vertx) throws Exception {
+    void postsTheRequestAndParsesTheResponse(Vertx vertx) throws Exception {
         MemberConfig node = member(vertx, InquiryVertxTest::answer);
         Look look = scraping(vertx, asked(HARDLY_EVER, TIMEOUT, node)).nextLook("node");
 
         assertThat(look.failure()).isNull();
-        assertThat(answered(look)).containsExactly("1", "2", "3");
-        assertThat(questions)
-                .containsExactly("POST application/json 1", "POST application/json 2", "POST application/json 3");
-        assertThat(connections.stream().distinct()).hasSize(1);
-    }
-
-    @Test
-    void aMemberThatClosesAfterEachAnswerIsAskedAllTheSame(Vertx vertx) throws Exception {
-        MemberConfig node = member(vertx, (request, question) -> {
-            request.response().putHeader("Connection", "close");
-            answer(request, question);
-        });
-        Look look = scraping(vertx, asked(HARDLY_EVER, TIMEOUT, node)).nextLook("node");
-
-        assertThat(look.failure()).isNull();
-        assertThat(answered(look)).containsExactly("1", "2", "3");
-        assertThat(connections.stream().distinct()).hasSize(3);
-    }
-
-    @Test
-    void whatWasAnsweredStandsWhenTheNextAnswerNeverComes(Vertx vertx) throws Exception {
-        MemberConfig node = member(vertx, (request, question) -> {
-            if (question.equals("1")) {
-                answer(request, question);
-            }
-        });
-        ScrapeFixture scrape = scraping(vertx, asked(OFTEN.multipliedBy(4), SHORT_TIMEOUT, node));
-
-        for (int i = 0; i < 2; i++) {
-            // On a loaded machine, even the first response can miss the short timeout.
-            Look look = scrape.nextLook(each -> each.failure() == null);
-            assertThat(answered(look)).containsExactly("1");
-        }
+        assertThat(answered(look)).containsExactly("1");
+        assertThat(questions).containsExactly("POST application/json 1");
     }
 
     @Test
@@ -107,13 +73,9 @@ class InquiryVertxTest {
     }
 
     @Test
-    void aMemberThatDiesInTheMiddleIsNotSeen(Vertx vertx) throws Exception {
+    void aMemberThatClosesTheConnectionIsNotSeen(Vertx vertx) throws Exception {
         MemberConfig node = member(vertx, (request, question) -> {
-            if (question.equals("1")) {
-                answer(request, question);
-            } else {
-                var unused = request.connection().close();
-            }
+            var unused = request.connection().close();
         });
         Look look = scraping(vertx, asked(HARDLY_EVER, TIMEOUT, node)).nextLook("node");
 

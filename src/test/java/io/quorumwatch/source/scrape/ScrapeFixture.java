@@ -21,7 +21,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +77,7 @@ final class ScrapeFixture {
                 name, HEALTH, HARDLY_EVER, TIMEOUT, true, Parameters.NONE, Map.of(), List.of(members), null);
     }
 
-    /** A cluster whose member is asked three questions in each look: 1, 2 and 3. */
+    /** A cluster whose member is scraped with the request body "1". */
     static ClusterConfig asked(Duration pollEvery, Duration timeout, MemberConfig member) {
         return new ClusterConfig(
                 "chain", ANSWERS, pollEvery, timeout, true, Parameters.NONE, Map.of(), List.of(member), null);
@@ -140,13 +139,7 @@ final class ScrapeFixture {
 
         @Override
         public @Nullable Inquiry inquiry(MemberConfig member) {
-            AtomicInteger question = new AtomicInteger();
-            return format == PageFormat.ANSWERS
-                    ? answer -> {
-                        question.set(answer == null ? 1 : question.get() + 1);
-                        return question.get() > 3 ? null : question.toString();
-                    }
-                    : null;
+            return format == PageFormat.ANSWERS ? unused -> "1" : null;
         }
 
         @Override

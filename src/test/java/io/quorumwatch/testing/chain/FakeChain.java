@@ -8,6 +8,7 @@ import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.CrossChainMessage;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -87,6 +88,12 @@ public final class FakeChain {
     public CrossChainMessage send(String payload) {
         int index = add(new Log(SENDER, List.of(), CrossChainMessage.hex(payload), word(1, 0, ++serial), Map.of()));
         return new CrossChainMessage(id, height + 1, index, timestamp(height + 1), CrossChainMessage.hash(payload));
+    }
+
+    /** Repeats the last log of the next block. */
+    public void repeatLastLog(int times) {
+        List<Log> block = Objects.requireNonNull(logs.get(height + 1));
+        block.addAll(Collections.nCopies(times, block.get(block.size() - 1)));
     }
 
     /** Executes a message in the next block, and returns the transaction hash. */

@@ -1,0 +1,40 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Severity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Recordings of real op-geth nodes. */
+@Tag("simulation")
+class InteropRecordingsTest {
+
+    /** The second node gets no blocks from 19:53:32 to 19:56:42. Later scrapes lack responses that were too large to record. */
+    @Test
+    void aStalledSpareIsOnlyAWarning() {
+        Replayed replay = Replayed.of("findings/interop/second-node-stalled");
+        Instant day = replay.start().truncatedTo(ChronoUnit.DAYS);
+        double stopped = replay.secondOf(day.plus(Duration.parse("PT19H53M32S")));
+
+        assertThat(replay.firingAt(stopped + 185)).containsExactly("node-behind");
+        assertThat(replay.firstFiring("node-behind").subject()).isEqualTo("a2");
+        assertThat(replay.incidentAt(stopped + 185).severity()).isEqualTo(Severity.WARNING);
+        assertThat(replay.healthAt(stopped + 185)).isEqualTo(HealthStatus.AFFECTED);
+        assertThat(replay.healthBetween(stopped, stopped + 190)).allMatch(HealthStatus::healthy);
+        assertThat(replay.fired()).doesNotContain("chain-stalled");
+    }
+
+    @Test
+    void aRefusedHostNameGetsTheFlagThatAllowsIt() {
+        assertThat(Replayed.of("findings/interop/host-name-refused")
+                        .incidentAt(Replayed.END)
+                        .firstCause()
+                        .next())
+                .contains("add op-geth to", "--http.vhosts");
+    }
+}
