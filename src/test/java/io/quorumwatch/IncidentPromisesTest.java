@@ -15,6 +15,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.etcd.DataLossPromiseTest;
 import io.quorumwatch.replay.ApprovalPromise;
 import io.quorumwatch.replay.PinnedResults;
+import io.quorumwatch.replay.ReadinessPromise;
 import io.quorumwatch.replay.RecordingFiles;
 import io.quorumwatch.replay.Replay;
 import io.quorumwatch.replay.Replayed;
@@ -40,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * In every recording, a lasting outage pages, and neither its page nor its incident ends before the cluster is ready. No next step
- * recommends a restart that is refused without saying so.
+ * recommends a restart that is refused without saying so, and no member stays unready unnoticed.
  *
  * <p>It is the longest class of the quick set. In this package it starts first, while its neighbours wait for timers.
  */
@@ -82,6 +83,7 @@ class IncidentPromisesTest {
         Set<String> scraped = new HashSet<>();
         PinnedResults pinned = new PinnedResults();
         ServicePromises promises = new ServicePromises(recording);
+        ReadinessPromise readiness = new ReadinessPromise();
         replay.showHealth(change -> {
             promises.add(change);
             pinned.add(change);
@@ -104,6 +106,7 @@ class IncidentPromisesTest {
         Map<String, EvaluationOracle> oracles = new HashMap<>();
         replay.showStates(state -> {
             promises.add(state);
+            readiness.check(state);
             oracles.computeIfAbsent(state.plan().watched(), name -> new EvaluationOracle(state.plan()))
                     .check(state);
             clusters.computeIfAbsent(state.plan().watched(), name -> new ClusterLedger(state.plan(), Instant.MIN))
@@ -128,6 +131,7 @@ class IncidentPromisesTest {
             if (message instanceof Incident incident) {
                 check(incident);
                 promises.add(incident);
+                readiness.add(incident);
                 unchecked.add(incident);
             }
         });

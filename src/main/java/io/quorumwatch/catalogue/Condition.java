@@ -197,6 +197,7 @@ public enum Condition implements ConditionSpec {
     SYNC_BEHIND(Concern.MEMBER, minutes(2), null, "a {term:member} is behind the chain head", "Node health"),
     LEAD_CHANGE_STUCK(
             Concern.MEMBER, seconds(45), minutes(2), "a {term:leader} handover is stuck", "Preflight and draining"),
+    MEMBER_UNSTABLE(Concern.MEMBER, seconds(150), null, "a {term:member} keeps failing", "Node health"),
     CRASH_LOOP(Concern.MEMBER, AT_ONCE, AT_ONCE, "a {term:member} keeps restarting", "Crash loop"),
     RESOURCES_OUTSIDE_BASELINE(
             Concern.MEMBER,
@@ -439,6 +440,7 @@ public enum Condition implements ConditionSpec {
             case MEMBER_DOWN,
                     MEMBER_HUNG,
                     MEMBER_NOT_SERVING,
+                    MEMBER_UNSTABLE,
                     WATCHER_BLIND,
                     CLUSTER_NOT_READY,
                     CONNECTIONS_FAILING,

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Unknown is unknown at once. Where it is we who cannot see, it resolves nothing: what fired before goes on firing when it
  *       is seen true again, and must be seen calm for the clearing time before it is ok. Where only a member hides that may be
  *       there, or a leader is being elected, its holds stand still and go on when it is seen true again. Where there is nothing to be
- *       seen, the member being gone for example, another condition has taken over, and a hold starts anew.
+ *       seen, another condition has taken over, and a hold starts anew.
+ *   <li>Failed scrapes pause a pending period. Only an outage longer than {@link #SCRAPES_FAIL} restarts it.
  *   <li>A missing input resolves nothing: a condition that fired stays active until it is false, or its {@link InputSource} is replaced.
  * </ul>
  *
@@ -37,6 +39,10 @@ final class ConditionTimeline {
 
     /** A committee without a leader for longer than this has other troubles; mosaik needs up to 6 s (facts/mosaik.md 10), etcd less. */
     private static final Duration ELECTIONS_LAST = Duration.ofSeconds(15);
+
+    private static final Duration SCRAPES_FAIL = Duration.ofMinutes(2);
+    private static final Set<UnknownReason> FAILED_SCRAPE =
+            Set.of(UnknownReason.MEMBER_UNSEEN, UnknownReason.MAJORITY_UNSEEN, UnknownReason.STALE);
 
     private final ConditionSpec condition;
     private Timing timing;
@@ -188,6 +194,7 @@ final class ConditionTimeline {
             fired = false;
         }
         boolean standsStill = resuming || electing || agentPaused || why == UnknownReason.MEMBER_HIDDEN;
+        standsStill |= !fired && FAILED_SCRAPE.contains(why) && isHiddenForLessThan(SCRAPES_FAIL, now);
         if (standsStill && trueSince != null) {
             hiddenSince = hiddenSince == null ? now : hiddenSince;
         } else if (!fired) {

@@ -53,6 +53,7 @@ no-serving-member: Every running voter is stalled, has no leader, fails its heal
 member-not-serving: >-
   A voter is cut off, stalled, lagging, silent or failing its health check. Unless it restarts, the condition stays active until it has
   served for 30 seconds.
+member-unstable: A {term:member} stays unready, or fails again before it has served for a minute.
 connections-failing: A member responds on the agent's existing connection, but not on a new one.
 client-check-failing: A check is denied, locked, misconfigured, or fails while other clients write. It no longer detects outages.
 certificate-expiring: >-

@@ -121,6 +121,16 @@ class DeclarativeRulesTest {
     }
 
     @Test
+    void aMemberThatStaysUnreadyIsNotifiedWithoutAnyRule() throws Exception {
+        RuleLab lab = new RuleLab("signals: {unready: [{metrics: [m_x]}]}", "");
+        lab.scrape(10, second -> "m_x 0");
+        lab.scrape(140, second -> "m_x 1");
+        assertThat(lab.status("member-unstable")).isEqualTo("ok");
+        lab.scrape(40, second -> "m_x 1");
+        assertThat(lab.status("member-unstable")).isEqualTo("warning");
+    }
+
+    @Test
     void anUnchangedSignalIsNotResolvedByAnAgentRestart() throws Exception {
         RuleLab lab = lab("value: {unchanged: x}, above: 30s");
         lab.scrape(40, second -> "m_x " + Math.min(second, 9));
@@ -176,11 +186,12 @@ class DeclarativeRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, pending", "true, warning"})
-    void keepFiringOutlastsAnUnreachableMember(boolean keep, String expected) throws Exception {
+    @CsvSource({"false, 30, warning", "false, 180, pending", "true, 180, warning"})
+    void onlyKeepFiringOutlastsALongOutageOfTheMember(boolean keep, int seconds, String expected) throws Exception {
         RuleLab lab = lab("value: x, above: 0, for: 5s, keep-firing: " + keep);
         lab.scrape(6, second -> "m_x 1");
-        lab.advance(30);
+        lab.advance(seconds);
+        lab.heartbeat();
         lab.scrape("m_x 1");
         assertThat(lab.status("r")).isEqualTo(expected);
     }

@@ -95,6 +95,10 @@ final class RuleLab {
         now = end;
     }
 
+    void heartbeat() {
+        var unused = panel.judge(now);
+    }
+
     void restartAgent() {
         List<Verdict> before = panel.standing(now);
         panel = new JudgePanel(plan);

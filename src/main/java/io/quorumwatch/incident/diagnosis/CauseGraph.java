@@ -22,6 +22,7 @@ record CauseGraph(CaseFile file) {
             Condition.MEMBER_DOWN,
             Condition.MEMBER_BOOTING,
             Condition.MEMBER_DEGRADED,
+            Condition.MEMBER_UNREADY,
             Condition.NO_SERVING_MEMBER,
             Condition.CONNECTIONS_FAILING);
 
@@ -35,7 +36,7 @@ record CauseGraph(CaseFile file) {
                 && explains(cause, Condition.MEMBER_DOWN.key())) {
             return true;
         }
-        if (Condition.MEMBER_NOT_SERVING.isOf(symptom)
+        if ((Condition.MEMBER_NOT_SERVING.isOf(symptom) || Condition.MEMBER_UNSTABLE.isOf(symptom))
                 && !cause.equals(Cause.PLANNED_WORK)
                 && (member == null || member.name().equals(symptom.subject()))
                 && STOP_SERVICE.stream().anyMatch(stop -> explains(cause, stop.key()))) {

@@ -53,10 +53,18 @@ public final class NotReadyCause {
                 return causes;
             }
         }
-        boolean outranked = !causes.isEmpty()
-                && conditions.stream().anyMatch(each -> each.firing() && each.severity() == Severity.CRITICAL);
-        causes.add(outranked ? 1 : 0, own(condition, reasons, file, now));
+        int rank = causes.size();
+        while (rank > 0 && !mayBeBehindOutage(causes.get(rank - 1))) {
+            rank--;
+        }
+        boolean critical = conditions.stream().anyMatch(each -> each.firing() && each.severity() == Severity.CRITICAL);
+        causes.add(critical && !causes.isEmpty() ? Math.max(1, rank) : rank, own(condition, reasons, file, now));
         return causes;
+    }
+
+    /** A certificate that is still valid stops nothing. */
+    private static boolean mayBeBehindOutage(RankedCause cause) {
+        return !cause.recovered() && !cause.cause().equals(Condition.CERTIFICATE_EXPIRING.key());
     }
 
     /** The restarts that the cause recommends, if this class added it. */

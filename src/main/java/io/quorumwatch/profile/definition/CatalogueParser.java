@@ -41,6 +41,7 @@ final class CatalogueParser {
     /** These apply to any system. A profile opts into all other conditions. */
     private static final Set<Condition> ALWAYS_ON = Set.of(
             Condition.MEMBER_DOWN,
+            Condition.MEMBER_UNSTABLE,
             Condition.CONNECTIONS_FAILING,
             Condition.CERTIFICATE_EXPIRING,
             Condition.WATCHER_BLIND,

@@ -39,6 +39,7 @@ final class CrashLoopRules {
     /** A scrape with any of these reveals a restart. */
     private static final List<Signal> REVEAL_RESTARTS = List.of(
             Signal.START_TIME,
+            Signal.UNREADY,
             Signal.PROCESS_ACTIVITY,
             Signal.GROUP_ACTIVITY,
             Signal.ROUNDS_FINALIZED,
@@ -77,7 +78,7 @@ final class CrashLoopRules {
             }
         }
         if (!revealRestarts.contains(reading.member())
-                && REVEAL_RESTARTS.stream().anyMatch(reading.signals()::has)) {
+                && (reading.restarted() || REVEAL_RESTARTS.stream().anyMatch(reading.signals()::has))) {
             revealRestarts.add(reading.member());
         }
     }
@@ -120,6 +121,7 @@ final class CrashLoopRules {
                 .number("starts_in_30_minutes", restarts.size())
                 .with("failed_starts", history.failed(now) == 0 ? null : history.failed(now))
                 .with("role", member.role())
+                .with("says", member.page() == null ? null : member.page().complaint())
                 .times(restarts)
                 .get();
         boolean critical = restarts.size() >= plan.limit(Limit.STARTS_PAGE);

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
@@ -38,6 +39,7 @@ public final class MemberRules implements Rules {
     private static final Duration PAGE_FOLLOWS = Duration.ofSeconds(10);
 
     private final CrashLoopRules crashLoop = new CrashLoopRules();
+    private final Map<String, UnstableRule> unstable = new HashMap<>();
     private final Map<String, Movement> movements = new HashMap<>();
 
     /** Since when a member's log or its rounds have shown that it takes part in its group, in the life of its present process. */
@@ -64,8 +66,8 @@ public final class MemberRules implements Rules {
 
     @Override
     public void change(WatchPlan changed, Set<String> members) {
-
         crashLoop.retain(members);
+        unstable.keySet().retainAll(members);
         movements.keySet().retainAll(members);
         takesPartSince.keySet().retainAll(members);
     }
@@ -73,6 +75,13 @@ public final class MemberRules implements Rules {
     @Override
     public void resume(Verdict before, Instant now) {
         crashLoop.restore(before, now);
+        if (Condition.MEMBER_UNSTABLE.isOf(before) && before.subject() != null) {
+            unstable(before.subject()).restore(before.since(), now);
+        }
+    }
+
+    private UnstableRule unstable(String member) {
+        return unstable.computeIfAbsent(member, name -> new UnstableRule());
     }
 
     @Override
@@ -86,7 +95,11 @@ public final class MemberRules implements Rules {
         if (reading.provesProcessGone() || reading.restarted()) {
             takesPartSince.remove(reading.member());
         }
-        if (finalizesRounds(view.member(reading.member()))) {
+        MemberView member = view.member(reading.member());
+        if (member != null) {
+            unstable(member.name()).accept(reading.answeredAt(), view, member);
+        }
+        if (finalizesRounds(member)) {
             takesPartSince.putIfAbsent(reading.member(), reading.answeredAt());
         }
         double exchanged = reading.signals().get(Signal.GROUP_ACTIVITY);
@@ -147,6 +160,7 @@ public final class MemberRules implements Rules {
         }
         DownPart.assess(
                 now, view.plan(), member, view.state().membership().removed().contains(member.name()), findings);
+        unstable(member.name()).assess(view.plan(), member, findings);
         ConnectionRules.assess(now, view.plan(), member, findings);
         ClientCheckRules.assess(now, view, member, findings);
         if (member.inCommittee() || member.signals().has(Signal.IN_GROUP)) {

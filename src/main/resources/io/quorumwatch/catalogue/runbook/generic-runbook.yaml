@@ -312,6 +312,8 @@ remedies:
     - &renew Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
   certificate-expiring.first:
     - step: [*renew, "If that one is valid for longer, renew the agent's client certificate (`tls.cert-file`)."]
+  member-unstable: >-
+    Run `quorumwatch status {cluster}` to see why {member} does not serve, and read its log around each failure.
   crash-loop: To find out why it keeps exiting, {exit-log}.
   client-check-failing:
     - if: [detail.reason=setup]

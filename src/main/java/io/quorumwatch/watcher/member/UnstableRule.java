@@ -1,0 +1,80 @@
+package io.quorumwatch.watcher.member;
+
+import static io.quorumwatch.catalogue.Condition.MEMBER_UNSTABLE;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ClusterView;
+import io.quorumwatch.judge.Findings;
+import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.Serving.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Follows one member's readiness, to report the failures that no other condition sees for long enough: those that recur or change form. */
+final class UnstableRule {
+
+    private static final Duration RECOVERY = Duration.ofMinutes(1);
+
+    /** By then the condition for a single, unchanging reason has fired. */
+    private static final Duration HANDOVER = Duration.ofMinutes(2);
+
+    private Instant scrapedAt = Instant.MIN;
+    private @Nullable Instant since;
+    private int failures;
+    private @Nullable Reason reason;
+    private Instant reasonSince = Instant.MIN;
+
+    void accept(Instant now, ClusterView view, MemberView member) {
+        Reason current = view.state().serving(member.name(), now).reason();
+        boolean fails = current != null && (current.isOwnFault() || current == Reason.STARTING);
+        current = fails && !view.state().membership().removed().contains(member.name()) ? current : null;
+        failures += reason == null && current != null ? 1 : 0;
+        reasonSince = current == reason ? reasonSince : now;
+        reason = current;
+        scrapedAt = now;
+        // Only crash-loop can tell a rolling restart from a crash.
+        boolean restarted = since != null
+                && member.startedAt() != null
+                && member.startedAt().isAfter(since);
+        boolean over = reason == null
+                ? !now.isBefore(reasonSince.plus(RECOVERY)) || (restarted && isOn(view.plan(), Condition.CRASH_LOOP))
+                : !now.isBefore(reasonSince.plus(HANDOVER)) && hasOwnCondition(view.plan(), member);
+        since = over ? null : since == null && reason != null ? now : since;
+        failures = over ? 0 : failures;
+    }
+
+    private boolean hasOwnCondition(WatchPlan plan, MemberView member) {
+        return reason == Reason.DOWN
+                || member.signals().isFalse(Signal.IN_GROUP)
+                || (member.inCommittee() && isOn(plan, Condition.MEMBER_NOT_SERVING))
+                || (member.observed().outageChecks().isEmpty() && isOn(plan, Condition.MEMBER_UNREADY));
+    }
+
+    private static boolean isOn(WatchPlan plan, Condition condition) {
+        return plan.timing(condition) != null;
+    }
+
+    /** Continues a condition that fired before the agent restarted. */
+    void restore(Instant from, Instant now) {
+        since = from;
+        reasonSince = now;
+    }
+
+    void assess(WatchPlan plan, MemberView member, Findings findings) {
+        Timing timing = plan.timing(MEMBER_UNSTABLE);
+        Map<String, Object> evidence = reason == null ? Map.of() : Map.of("reason", reason.word());
+        if (since == null || timing == null) {
+            findings.reportFalse(MEMBER_UNSTABLE, member.name(), Map::of);
+        } else if (!scrapedAt.isBefore(since.plus(timing.first()))
+                && (failures >= 3 || (reason != null && !member.signals().isFalse(Signal.IN_GROUP)))) {
+            findings.reportTrue(MEMBER_UNSTABLE, member.name(), since, () -> evidence);
+        } else {
+            findings.reportUnsettled(MEMBER_UNSTABLE, member.name(), since, () -> evidence);
+        }
+    }
+}
