@@ -100,6 +100,41 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: backend commits are slow{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The 99th percentile of backend commit latency is above 0.25 s. This text quotes default thresholds; the cluster's may differ. Run `iostat -x 1 5` on the member's host and check for other writers. Consider a dedicated disk for the WAL of the member (--wal-dir). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchBatchesUncommitted
+        expr: quorumwatch:condition_firing:alerting{condition="batches-uncommitted"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node sees sealed batches that are not committed to L1{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Sealed batches are waiting, and the last committed batch does not advance. This text quotes default thresholds; the cluster's may differ. Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s URL`. If L1 is ahead, check the link of the node to the main node. Otherwise check the main node's tree, eth_tx_aggregator and eth_tx_manager, its L1 endpoint and the balance of its operator accounts. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchBatchesUnexecuted
+        expr: quorumwatch:condition_firing:alerting{condition="batches-unexecuted"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node sees proven batches that are not executed on L1{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Proven batches are waiting, and the last executed batch does not advance. Withdrawals cannot be finalized. This text quotes default thresholds; the cluster's may differ. Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s URL`. If L1 is ahead, check the link of the node to the main node. Otherwise check the chain's execution delay, then the main node's eth_tx_manager and the balance of its operator accounts. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchBatchesUnproven
+        expr: quorumwatch:condition_firing:alerting{condition="batches-unproven"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node sees committed batches that are not proven on L1{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Committed batches are waiting, and the last proven batch does not advance. This text quotes default thresholds; the cluster's may differ. Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s URL`. If L1 is ahead, check the link of the node to the main node. Otherwise check the provers, then the main node's eth_tx_manager and the balance of its operator accounts. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchBlockTooOld
+        expr: quorumwatch:condition_firing:alerting{condition="block-too-old"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: The latest block that the node knows is older than the configured limit{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'No watched node has seen a new block for longer than the chain''s operator accepts. This text quotes default thresholds; the cluster''s may differ. Check whether transactions are waiting: the sequencer seals no empty blocks. If they are, search the main node''s log for state_keeper and check its Postgres, or contact the chain''s operator. If the chain is often idle, raise busy-blocks or the limit of block-too-old. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+      - alert: QuorumwatchBlocksStopped
+        expr: quorumwatch:condition_firing:alerting{condition="blocks-stopped"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node sees no new blocks on a chain that was busy{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'No watched node has seen a new block. The sequencer has stopped, or no transactions reach it. This text quotes default thresholds; the cluster''s may differ. Check whether transactions are waiting: the sequencer seals no empty blocks. If they are, search the main node''s log for state_keeper and check its Postgres, or contact the chain''s operator. If the chain is often idle, raise busy-blocks or the limit of block-too-old. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchBlocksUnchecked
         expr: quorumwatch:condition_firing:alerting{condition="blocks-unchecked"}
         labels:
@@ -254,6 +289,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the configuration reload failed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The new configuration is invalid, so the previous one is still in use. Run quorumwatch check to see the file and line. Run `quorumwatch check FILE`, correct the error and reload. See /health/agent for details.
+      - alert: QuorumwatchConnectionPoolFull
+        expr: quorumwatch:condition_firing:alerting{condition="connection-pool-full"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: The Postgres connection pool of the node is at its limit{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: All connections that the pool may have are open. Some may be idle; if none is, requests wait. This text quotes default thresholds; the cluster's may differ. Look for slow or blocked queries of the node in pg_stat_activity. Enlarge its pool only if they are fast and Postgres has connections to spare. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchConnectionsFailing
         expr: quorumwatch:condition_firing:alerting{condition="connections-failing"}
         labels:
@@ -520,6 +562,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node rebuilt its local database{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The node discarded its database at startup and loaded it again from object storage. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchMainNodeUnreachable
+        expr: quorumwatch:condition_firing:alerting{condition="main-node-unreachable"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node gets no response from the main node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Its calls to the main node's JSON-RPC API fail or time out, so it cannot forward transactions and may receive no blocks. This text quotes default thresholds; the cluster's may differ. Call eth_blockNumber on the main node's URL from the node's host, then from another network. If both fail or take over 3 s, check the main node or contact the chain's operator. Otherwise check DNS, firewalls and rate limits on the node's host. Restarting the node does not help. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMemberBooting
         expr: quorumwatch:condition_firing:alerting{condition="member-booting"}
         labels:
@@ -576,6 +625,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: a member reports that it is not ready{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A member responds, but reports that it cannot serve requests. The incident quotes its response. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchMemberUnstable
+        expr: quorumwatch:condition_firing:alerting{condition="member-unstable"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: a member keeps failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: A member stays unready, or fails again before it has served for a minute. Run `quorumwatch status {{ $labels.watched }}` to see why the member does not serve, and read its log around each failure. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMessageInvalid
         expr: quorumwatch:condition_firing:alerting{condition="message-invalid"}
         labels:

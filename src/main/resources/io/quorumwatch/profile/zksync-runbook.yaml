@@ -2,26 +2,70 @@ restarts: none
 
 symptoms:
   progress: {conditions: [chain-unavailable], roles: [external, main]}
+  # Only the main node causes these on other nodes.
+  leadership: {conditions: [main-node-unreachable, blocks-stopped, block-too-old]}
 causes:
   data-diverged:
     summary: "The node's data does not match the main node or L1."
     when: [data-diverged]
-    explains: [component-affected, component-stalled, sync-behind]
+    explains: [component-affected, component-stalled, sync-behind, member-unstable]
     data-at-risk: true
     remedy: "Take {member} out of the load balancer and keep its data. Run `curl -s {url}` to find the diverging batch, and compare it with L1 and another node."
+  member-stopped:
+    explains: [sync-behind]
+  crash-loop:
+    summary: "The node keeps exiting and starting again."
+    when: [crash-loop]
+    explains: [member-down, member-unready, member-booting, component-stalled, sync-behind, progress, leadership]
+    before: member-stopped
+    remedy:
+      - if: [detail.says]
+        step: "{member} reported: {detail.says}. To find out why it keeps exiting, {exit-log}. Keep its database and RocksDB directories."
+      - "To find out why {member} keeps exiting, {exit-log}. Keep its database and RocksDB directories."
   member-unready:
     summary: "A component of the node is not running."
     when: [member-unready]
-    explains: [chain-unavailable, component-stalled, sync-behind]
+    explains: [chain-unavailable, component-stalled, sync-behind, leadership]
     remedy: "Run `curl -s {url}` to see which component is not ready, then search the log of {member} for that component."
   snapshot-recovery:
     summary: "The node is recovering from a snapshot."
     when: [member-booting]
     explains: [chain-unavailable]
     remedy: "Keep {member} out of the load balancer. Run `curl -s {url}` and check that storage_logs_chunks_left_to_process is falling."
+  main-node-unreachable:
+    summary: "The main node cannot be reached, or does not respond in time."
+    when: [main-node-unreachable]
+    explains: [chain-unavailable, sync-behind, component-stalled, blocks-stopped, block-too-old, member-unstable]
+    remedy: >-
+      Call eth_blockNumber on the main node's URL from {host}, then from another network. If both fail or take over 3 s, check the main node or
+      contact the chain's operator. Otherwise check DNS, firewalls and rate limits on {host}. Restarting {member} does not help.
+  blocks-stopped:
+    summary: "The chain produces no blocks."
+    when: [blocks-stopped, block-too-old]
+    likelihood: likely
+    scope: cluster
+    remedy: >-
+      Check whether transactions are waiting: the sequencer seals no empty blocks. If they are, search the main node's log for state_keeper and
+      check its Postgres, or contact the chain's operator. If the chain is often idle, raise busy-blocks or the limit of block-too-old.
+  sync-behind:
+    summary: "The node receives or applies blocks more slowly than the chain produces them."
+    when: [sync-behind]
+    likelihood: likely
+    explains: [member-unstable]
+    remedy: "Check that {member} can reach the main node, and check its Postgres and disk latency."
 remedies:
   chain-unavailable: "GET /api/v1/clusters/{cluster}/components shows which components are not ready. A node that is missing there is unreachable."
   component-affected: "Run `curl -s {url}` and read the details of the affected component."
-  sync-behind: "Check that {member} can reach the main node, and check its Postgres and disk latency."
+  batches-uncommitted: >-
+    Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
+    node. Otherwise check the main node's tree, eth_tx_aggregator and eth_tx_manager, its L1 endpoint and the balance of its operator accounts.
+  batches-unproven: >-
+    Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
+    node. Otherwise check the provers, then the main node's eth_tx_manager and the balance of its operator accounts.
+  batches-unexecuted: >-
+    Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
+    node. Otherwise check the chain's execution delay, then the main node's eth_tx_manager and the balance of its operator accounts.
+  connection-pool-full: >-
+    Look for slow or blocked queries of {member} in pg_stat_activity. Enlarge its pool only if they are fast and Postgres has connections to spare.
   component-stalled: "Search the log of {member} for the stalled component, and check what it depends on: Postgres, the disk, the L1 endpoint or the main node."
   node-rolled-back: "Ask the chain's operator whether blocks were reverted. Check that {member} syncs again, and re-index anything that read the reverted blocks."

@@ -22,7 +22,31 @@ group-signals:
   sync-gap: [*detail]
   cursor-stalled-seconds: [*detail]
   rolled-back: [*detail]
+  block-age: [*detail]
+  block-streak: [*detail]
+  # The batch that is being built. Older releases have no state_keeper component.
+  open-batch:
+    - {metrics: [health_detail], labels: {component: state_keeper, detail: l1_batch}}
+    - {metrics: [health_detail], labels: {component: tree, detail: next_l1_batch_number}}
+  # Only external nodes report these, in batch_transaction_fetcher or, before core 29, batch_status_updater.
+  committed-batch: [{metrics: [health_detail], labels: {detail: last_committed_l1_batch}, how: max, by-one-member: true}]
+  proven-batch: [{metrics: [health_detail], labels: {detail: last_proven_l1_batch}, how: max, by-one-member: true}]
+  executed-batch: [{metrics: [health_detail], labels: {detail: last_executed_l1_batch}, how: max, by-one-member: true}]
+  # Newer releases have no connection_pool component, which is no blind spot.
+  pool-size:
+    - {metrics: [health_detail], labels: {component: connection_pool, detail: pool_size}}
+    - &no-pool {metrics: [health_status], how: zero-when-present}
+  pool-limit:
+    - {metrics: [health_detail], labels: {component: connection_pool, detail: max_size}}
+    - *no-pool
+limits:
+  # A chain counts as busy after this many blocks without a pause of three poll intervals.
+  busy-blocks: {default: 25}
+restart-advice:
+  # These are pending on a healthy chain, and a restart loses no batch.
+  ignore: [batches-uncommitted, batches-unproven, batches-unexecuted]
 conditions:
+  crash-loop: on
   member-booting:
     warning: 10m
     summary: "{member} is recovering from a snapshot"
@@ -31,6 +55,8 @@ rules:
   member-unready:
     value: unready
     above: 0
+    # A main node that hangs makes the node not ready too.
+    when: [hears-leader]
     # Components are not ready while the node starts.
     for: {warning: 2m, page: 10m}
     availability: affected
@@ -39,6 +65,7 @@ rules:
   component-affected:
     value: degraded
     above: 0
+    when: [hears-leader]
     summary: "A component of {member} is affected"
     description: "The node still serves requests, but a component reports a problem."
   data-diverged:
@@ -50,6 +77,7 @@ rules:
   sync-behind:
     value: sync-gap
     above: sync-gap-blocks
+    keep-firing: true
     summary: "{member} is behind the head of the chain"
     description: "It is more than {sync-gap-blocks} blocks behind the highest block that any node reports."
     blind-spot: "The health check has no block number. Check that the node runs its core component and can reach the main node."
@@ -75,3 +103,64 @@ rules:
     summary: "{member} rolled back blocks"
     description: "Its height dropped within the last 30 minutes. Clients may have read blocks that no longer exist."
     explains: [sync-behind]
+  main-node-unreachable:
+    value: hears-leader
+    below: 1
+    roles: [external]
+    for: 30s
+    summary: "{member} gets no response from the main node"
+    description: "Its calls to the main node's JSON-RPC API fail or time out, so it cannot forward transactions and may receive no blocks."
+  # The sequencer seals no empty blocks, so a stuck chain looks like an idle one. Only the operator's own limit pages.
+  blocks-stopped:
+    value: block-age
+    above: 2m
+    when: [{value: block-streak, above: busy-blocks}]
+    keep-firing: true
+    summary: "{member} sees no new blocks on a chain that was busy"
+    description: "No watched node has seen a new block. The sequencer has stopped, or no transactions reach it."
+  block-too-old:
+    value: block-age
+    # In effect off, until a cluster sets its own limit.
+    above: 3650d
+    for: {page: 30s}
+    keep-firing: true
+    availability: not_ready
+    summary: "The latest block that {member} knows is older than the configured limit"
+    description: "No watched node has seen a new block for longer than the chain's operator accepts."
+  # Each stage waits for the one before it. Unlike `unchanged`, a rate does not count a restart of the node as progress.
+  batches-uncommitted:
+    value: {difference: [open-batch, committed-batch]}
+    above: 1
+    when: [{value: {rate: committed-batch, window: 1m}, below: 0.001}]
+    roles: [external]
+    for: {warning: 1h, clear-after: 30s}
+    keep-firing: true
+    summary: "{member} sees sealed batches that are not committed to L1"
+    description: "Sealed batches are waiting, and the last committed batch does not advance."
+    blind-spot: &no-batches "The health check has no L1 batch numbers. Check that the node runs its core component."
+  batches-unproven:
+    value: {difference: [committed-batch, proven-batch]}
+    above: 0
+    when: [{value: {rate: proven-batch, window: 1m}, below: 0.001}]
+    roles: [external]
+    for: {warning: 6h, clear-after: 30s}
+    keep-firing: true
+    summary: "{member} sees committed batches that are not proven on L1"
+    description: "Committed batches are waiting, and the last proven batch does not advance."
+    blind-spot: *no-batches
+  batches-unexecuted:
+    value: {difference: [proven-batch, executed-batch]}
+    above: 0
+    when: [{value: {rate: executed-batch, window: 1m}, below: 0.001}]
+    roles: [external]
+    for: {warning: 24h, clear-after: 30s}
+    keep-firing: true
+    summary: "{member} sees proven batches that are not executed on L1"
+    description: "Proven batches are waiting, and the last executed batch does not advance. Withdrawals cannot be finalized."
+    blind-spot: *no-batches
+  connection-pool-full:
+    value: {ratio: [pool-size, pool-limit]}
+    above: 0.99
+    for: {warning: 15m, clear-after: 2m}
+    summary: "The Postgres connection pool of {member} is at its limit"
+    description: "All connections that the pool may have are open. Some may be idle; if none is, requests wait."

@@ -13,9 +13,9 @@ import io.quorumwatch.profile.reading.Scope;
 import io.quorumwatch.source.health.HealthParser;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.ReaderContext;
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,17 +36,27 @@ public final class ZksyncDeriver implements Deriver {
 
     private static final int MAX_TEXT = 200;
 
+    /** A panic is visible only until the process exits, but explains the restarts that follow. */
+    private static final Duration PANIC_MEMORY = Duration.ofMinutes(10);
+
     private static final class Node {
         final CursorHistory cursors = new CursorHistory();
         final RollbackHistory rollbacks = new RollbackHistory();
         double head = Double.NaN;
         Instant scrapedAt = Instant.MIN;
+        Instant advancedAt = Instant.MIN;
+        /** The blocks that came without a pause, up to the head. */
+        double streak;
+
+        String panic = "";
+        Instant panickedAt = Instant.MIN;
     }
 
     private final String cluster;
     private final Duration stale;
     private final Map<String, Node> nodes = new HashMap<>();
     private Map<String, DetailBoard.MemberDetails> details = new HashMap<>();
+    private Instant lastBlockAt = Instant.MIN;
 
     public ZksyncDeriver(Profile profile, ClusterConfig config) {
         cluster = config.name();
@@ -76,6 +86,8 @@ public final class ZksyncDeriver implements Deriver {
                 node(member)
                         .rollbacks
                         .report(String.valueOf(verdict.evidence().get("says")).split(",", -1)[0], verdict.since());
+            } else if (member != null && verdict.condition().equals("blocks-stopped")) {
+                node(member).streak = Integer.MAX_VALUE;
             }
         }
     }
@@ -85,9 +97,7 @@ public final class ZksyncDeriver implements Deriver {
         Instant now = look.answeredAt();
         NodeHealth health = NodeHealth.of(page);
         Node node = node(look.member().name());
-        double mainBlock = health.detail(NodeHealth.SYNC, "main_node_block");
-        node.head = mainBlock > health.block() ? mainBlock : health.block();
-        node.scrapedAt = now;
+        followHead(node, health, now);
         List<CursorHistory.Stall> stalls = node.cursors.update(health, now);
         String rollback = node.rollbacks.update(health, now);
         boolean main = look.member().role().equals("main");
@@ -95,31 +105,47 @@ public final class ZksyncDeriver implements Deriver {
         Signals.Builder signals = new Signals.Builder();
         signals.set(Signal.IN_GROUP, health.isRecovering() ? 0 : 1);
         signals.set(Signal.LEADS, main && health.isHealthy() ? 1 : 0);
-        signals.set(
-                Signal.HEARS_LEADER,
-                health.components()
-                                .getOrDefault("main_node_http_rpc", NodeHealth.READY)
-                                .equals(NodeHealth.READY)
-                        ? 1
-                        : 0);
+        String mainRpc = health.components().getOrDefault("main_node_http_rpc", NodeHealth.READY);
+        signals.set(Signal.HEARS_LEADER, mainRpc.equals(NodeHealth.READY) ? 1 : 0);
         signals.set(Signal.UNREADY, health.isHealthy() || health.isRecovering() ? 0 : 1);
         signals.set(Signal.DEGRADED, isDegraded(health) ? 1 : 0);
-        signals.set(
-                Signal.DIVERGED,
-                health.isAffected(NodeHealth.REORG_DETECTOR) || health.isAffected(NodeHealth.CONSISTENCY_CHECKER)
-                        ? 1
-                        : 0);
+        boolean diverged =
+                health.isAffected(NodeHealth.REORG_DETECTOR) || health.isAffected(NodeHealth.CONSISTENCY_CHECKER);
+        signals.set(Signal.DIVERGED, diverged ? 1 : 0);
         signals.set(Signal.COMMIT_INDEX, health.block());
         signals.set(Signal.SYNC_GAP, main ? 0 : Math.max(0, chainHead(now) - health.block()));
         signals.set(
                 "cursor-stalled-seconds",
-                stalls.isEmpty()
-                        ? 0
-                        : (double) Duration.between(stalls.get(0).since(), now).toSeconds());
+                stalls.isEmpty() ? 0 : age(stalls.get(0).since(), now));
         signals.set("rolled-back", rollback == null ? 0 : 1);
+        signals.set("block-age", Double.isNaN(node.head) ? Double.NaN : age(lastBlockAt, now));
+        signals.set("block-streak", node.streak);
         details.put(look.member().name(), new DetailBoard.MemberDetails(health.export(), null, Stream::empty));
-        return new Derivation(
-                Scope.ALL, signals.build(), null, null, Map.of(), complaint(health, stalls, rollback, now), false);
+        String complaint = complaint(node, health, stalls, rollback, now);
+        return new Derivation(Scope.ALL, signals.build(), null, null, Map.of(), complaint, false);
+    }
+
+    private void followHead(Node node, NodeHealth health, Instant now) {
+        double mainBlock = health.detail(NodeHealth.SYNC, "main_node_block");
+        double head = mainBlock > health.block() ? mainBlock : health.block();
+        if (Double.isNaN(head)) {
+            return;
+        }
+        if (Double.isNaN(node.head)) {
+            double timestamp = health.detail(NodeHealth.STATE_KEEPER, "prev_l2_block_timestamp");
+            boolean valid = timestamp > 0 && timestamp < now.getEpochSecond();
+            node.advancedAt = valid ? Instant.ofEpochSecond((long) timestamp) : now;
+        } else if (head > node.head) {
+            node.streak = node.advancedAt.isBefore(now.minus(stale)) ? 0 : node.streak + head - node.head;
+            node.advancedAt = now;
+        }
+        node.head = head;
+        node.scrapedAt = now;
+        lastBlockAt = Instants.earlier(now, Instants.later(lastBlockAt, node.advancedAt));
+    }
+
+    private static double age(Instant time, Instant now) {
+        return (double) Duration.between(time, now).toSeconds();
     }
 
     @Override
@@ -157,17 +183,24 @@ public final class ZksyncDeriver implements Deriver {
     }
 
     private @Nullable String complaint(
-            NodeHealth health, List<CursorHistory.Stall> stalls, @Nullable String rollback, Instant now) {
+            Node node, NodeHealth health, List<CursorHistory.Stall> stalls, @Nullable String rollback, Instant now) {
+        health.components().forEach((component, status) -> {
+            if (status.equals("panicked")) {
+                node.panic = component + " panicked";
+                node.panickedAt = now;
+            }
+        });
+        // A panic shuts every other component down, and must not be cut off by them.
+        String panic = now.isBefore(node.panickedAt.plus(PANIC_MEMORY)) ? node.panic : null;
         Stream<String> statuses = health.components().entrySet().stream()
                 .filter(entry -> !entry.getValue().equals(NodeHealth.READY))
-                // A panic shuts every other component down, and must not be cut off by them.
-                .sorted(Comparator.comparing(entry -> !entry.getValue().equals("panicked")))
                 .map(entry -> entry.getKey() + " " + entry.getValue());
         Stream<String> stalled = stalls.stream()
                 .filter(stall -> stall.since().isBefore(now.minus(stale)))
                 .map(stall -> stall.component() + " is not advancing");
-        String text = Stream.of(Stream.ofNullable(rollback), statuses, stalled)
+        String text = Stream.of(Stream.ofNullable(rollback), Stream.ofNullable(panic), statuses, stalled)
                 .flatMap(part -> part)
+                .distinct()
                 .collect(Collectors.joining(", "));
         if (text.isEmpty()) {
             return null;
