@@ -76,7 +76,7 @@ record CheckHistory(Set<Kind> passed, List<Instant> writes, List<CheckFailure> f
 
     /** Members share their settings, so a new leader's first write check is not taken for a set-up problem. Addresses differ. */
     private boolean hasPassed(ClientCheck check, ClusterState cluster) {
-        return check.fault() != null && check.fault().isOfAddress()
+        return (check.fault() != null && check.fault().isOfAddress())
                 ? !passed.isEmpty()
                 : cluster.members().stream()
                         .anyMatch(member -> member.checkHistory().passed.contains(check.kind()));

@@ -221,7 +221,9 @@ final class PostgresCheck implements Check {
             // A pool that is closed during a hung query never finishes closing. The idle timeout ends such a query.
             return pool.query(WRITE.replace("{row}", "" + row))
                     .execute()
-                    .andThen(ended -> pool.close())
+                    .andThen(ended -> {
+                        var unused = pool.close();
+                    })
                     .map(CheckResult.PASSED)
                     .recover(thrown -> {
                         if (thrown instanceof PgException error) {
