@@ -18,7 +18,7 @@ import java.util.Map;
 public record DiscoveredMembers(Vertx vertx, Profiles profiles, AgentClock clock) {
 
     /** Beyond the discovery's own patience: for a machine that is busy. */
-    private static final Duration SLACK = Duration.ofSeconds(10);
+    private static final Duration SLACK = Duration.ofSeconds(30);
 
     /** Told of each cluster whose members are discovered. */
     @FunctionalInterface
@@ -39,7 +39,7 @@ public record DiscoveredMembers(Vertx vertx, Profiles profiles, AgentClock clock
         MemberDiscovery discovery = new MemberDiscovery(
                 cluster -> MemberLists.terms(profiles, cluster),
                 (configured, changed) -> {},
-                DiscoverySettings.usual(),
+                DiscoverySettings.once(),
                 clock,
                 null);
         AgentConfig found = await(vertx.deployVerticle(discovery).compose(id -> discovery.watch(config)));

@@ -23,4 +23,10 @@ public record DiscoverySettings(Duration filesEvery, Duration dnsEvery, Duration
                 Duration.ofSeconds(3),
                 new DnsClientOptions().setQueryTimeout(QUERY.toMillis()));
     }
+
+    /** For a command that cannot add members later, and so waits until every request has had its timeout. */
+    public static DiscoverySettings once() {
+        DiscoverySettings usual = usual();
+        return new DiscoverySettings(usual.filesEvery, usual.dnsEvery, Duration.ofSeconds(20), usual.dns);
+    }
 }
