@@ -92,6 +92,9 @@ group-signals:
         grpc_code: [Unknown, FailedPrecondition, ResourceExhausted, Internal, Unavailable, DataLoss, DeadlineExceeded]
       not-labels: *probes
     - {metrics: [grpc_server_handled_total], how: zero-when-present}
+  rejects-as-learner:
+    - {metrics: [etcd_server_is_learner]}
+    - {metrics: [grpc_server_handled_total], how: zero-when-present}
   grpc-p99:
     - {metrics: [grpc_server_handling_seconds], how: p99, labels: {grpc_type: unary}, not-labels: {grpc_method: Defragment}}
   # Requests that took over 100 ms, reads included.
@@ -204,6 +207,8 @@ rules:
     concern: member
     value: &failure-ratio {ratio: [{rate: grpc-failures, window: 5m}, {rate: grpc-requests, window: 5m}]}
     above: 0.01
+    # A learner rejects most requests by design, including the agent's own.
+    when: &voter [{value: rejects-as-learner, below: 1}]
     for: 10m
     summary: "gRPC requests to {member} are failing"
     description: &failure-text "The share of unary gRPC requests that failed with a server error in the last 5 minutes is above {threshold}."
@@ -211,6 +216,7 @@ rules:
   grpc-error-rate-high:
     concern: member
     value: *failure-ratio
+    when: *voter
     above: 0.05
     # Longer than the window, so that one burst of errors during an election cannot page.
     for: {page: 6m}

@@ -31,6 +31,15 @@ class EtcdThresholdsTest {
     }
 
     @Test
+    void aLearnerMayRejectEveryRequest() {
+        etcd.run(
+                1200,
+                (member, second) ->
+                        "etcd_server_is_learner 1\n" + requests("Txn", "unary", "FailedPrecondition", second));
+        assertThat(etcd.firing()).noneMatch(condition -> condition.startsWith("grpc"));
+    }
+
+    @Test
     void oneBurstOfErrorsIsQuiet() {
         etcd.run(
                 1800,
