@@ -6,6 +6,7 @@ import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.Word;
 import java.time.Instant;
+import java.util.Set;
 
 /**
  * A client check that did not pass, weighed against the other evidence about its member.
@@ -62,11 +63,11 @@ public record CheckFailure(ClientCheck check, Meaning meaning, Instant since) {
                 : check.failed() && check.seconds() >= SLOW_SECONDS;
     }
 
-    /** Whether the check failed before it could write. Otherwise the member's activity may be that of other failing writes. */
+    /** Whether the check failed before it could write. Otherwise the activity may be other failing writes, or background work. */
     private static boolean wasTurnedAway(ClientCheck check) {
         return check.fault() == null
                 ? check.kind() == Kind.CONNECT || !check.failed()
-                : check.fault() != Fault.NO_SPACE && check.fault() != Fault.UNAVAILABLE;
+                : !Set.of(Fault.NO_SPACE, Fault.READ_ONLY, Fault.UNAVAILABLE).contains(check.fault());
     }
 
     /** Whether a later run has failed too. */

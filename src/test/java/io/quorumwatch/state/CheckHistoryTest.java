@@ -46,7 +46,7 @@ class CheckHistoryTest {
         "true,  CONNECTION_LIMIT,    write-activity, AGENT_ONLY",
         "true,  UNREACHABLE,         write-activity, AGENT_ONLY",
         "true,  FILTERED,            write-activity, AGENT_ONLY",
-        "true,  READ_ONLY,           write-activity, AGENT_ONLY",
+        "true,  READ_ONLY,           write-activity, OUTAGE",
         "true,  UNRECOGNIZED,        client-writes,  AGENT_ONLY",
         "false, UNAVAILABLE,         client-writes,  AGENT_ONLY",
         "false, UNRECOGNIZED,        idle,           SETUP",
