@@ -187,7 +187,9 @@ final class Roster {
                         .thenComparing(report -> report.list().equals(list)))
                 .ifPresent(report -> {
                     // Nothing shows that a voter was healthy if it was removed while no agent ran.
-                    losses.add(list, voter -> !listConfirmed && !lists(report.list(), voter.id()));
+                    // A graceful shutdown can look like a planned removal, and nobody plans for a single voter.
+                    boolean planned = listConfirmed && voters(report.list()) > 1;
+                    losses.add(list, voter -> !planned && !lists(report.list(), voter.id()));
                     list = report.list();
                     listConfirmed = true;
                 });

@@ -209,6 +209,15 @@ class RosterTest {
     }
 
     @Test
+    void aRemovalThatLeavesOneVoterIsALoss() {
+        var unused = scrape();
+        voters.remove(3);
+        assertThat(scrape()).containsExactly("m1", "m2");
+        voters.remove(2);
+        assertThat(scrape()).containsExactly("m1", "m2");
+    }
+
+    @Test
     void aVoterThatWasRemovedWhileNoAgentRanIsLost() {
         var unused = scrape();
         restartAgent();
