@@ -272,7 +272,7 @@ remedies:
     - if: [healthy-majority]
       backup: >-
         Take {member} out of the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
-        To add it back instead, first point etcdctl at {detail.healthy_member} and take a
+        If a learner is waiting to replace it, promote that one. To add it back instead, first point etcdctl at {detail.healthy_member} and take a
         backup with `etcdctl snapshot save backup-$(date +%s).db`.
       # A new voter that fails to start can cost the quorum; a learner cannot.
       destructive: >-

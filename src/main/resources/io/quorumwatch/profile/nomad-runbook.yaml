@@ -11,10 +11,11 @@ remedies:
       step:
         - &rejecting >-
           {member} is running, but rejects the token that it accepted before, as a restarted server does until it has a leader. Request
-          /v1/status/leader from it, which needs no token. If there is no leader, check that the servers reach each other on TCP port 4647
-          at the addresses that they had before. Recovery with peers.json can lose writes, so use it only if those addresses cannot be
-          restored, and copy the data directory of every server first.
-        - If there is a leader, check that the token in `bearer-token-file` is still valid, with `quorumwatch check --live FILE`.
+          /v1/status/leader from it and from its peers, which needs no token. If only it has no leader, find out why it restarted and whether
+          it kept its data. If no server has one, check that they reach each other on TCP port 4647 at the addresses that they had before.
+          Recovery with peers.json can lose writes, so use it only if those addresses cannot be restored, and copy the data directory of
+          every server first.
+        - If it has a leader, check that the token in `bearer-token-file` is still valid, with `quorumwatch check --live FILE`.
     - >-
       Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent` and `operator`, and test it with
       `quorumwatch check --live FILE`.

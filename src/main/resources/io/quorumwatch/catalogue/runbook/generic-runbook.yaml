@@ -210,8 +210,8 @@ causes:
         step: "{detail.error} Renew the certificate of the client port of {member}."
       - if: [detail.fault=timeout]
         step: >-
-          {detail.error} Check the disk of {member} on {host} (`df`, `iostat -x 1 5`, `dmesg | tail`) and the load from clients.
-          {log:error|warn|timed out}.
+          {detail.error} Check the disk of {member} on {host} (`df`, `iostat -x 1 5`, `dmesg | tail`), any synchronous standby or audit device
+          that writes wait for, and the load from clients. {log:error|warn|timed out}.
       - "{detail.error} Start from that error. {log:error|warn|timed out}."
   unknown:
     summary: No known cause matches the evidence.
