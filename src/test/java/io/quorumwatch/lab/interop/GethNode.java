@@ -36,7 +36,7 @@ final class GethNode implements AutoCloseable {
 
     private ChildProcess start() {
         ChildProcess started = ChildProcess.start("op-geth", files.path(), Map.of(), command);
-        Eventually.found("op-geth responds", Duration.ofMinutes(2), this::height);
+        var unused = Eventually.found("op-geth responds", Duration.ofMinutes(2), this::height);
         return started;
     }
 

@@ -57,7 +57,7 @@ public final class InteropLab {
         try (files;
                 ChildProcess running = AgentProcess.command(files.path(), JAVA_OPTIONS, run);
                 ChildProcess recorder = AgentProcess.command(files.path(), JAVA_OPTIONS, record)) {
-            running.awaitLine("that it has started", TIMEOUT, line -> line.contains("agent_started"));
+            String unused = running.awaitLine("that it has started", TIMEOUT, line -> line.contains("agent_started"));
             Time.require("the recorder has started", TIMEOUT, recordings.toFile()::exists);
             // It must see the chains before the faults too.
             Time.sleep(Duration.ofSeconds(20));
@@ -67,7 +67,7 @@ public final class InteropLab {
                             () -> run(situation, agent), task -> new Thread(task).start()))
                     .toList();
             long right = runs.stream().filter(CompletableFuture::join).count();
-            recorder.stop(TIMEOUT);
+            int unusedExitCode = recorder.stop(TIMEOUT);
             System.out.printf("%n%d of %d right; recordings in %s%n", right, runs.size(), recordings);
             return right == runs.size();
         }

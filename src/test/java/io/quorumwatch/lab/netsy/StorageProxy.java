@@ -26,7 +26,7 @@ final class StorageProxy {
                     node.pause().exceptionHandler(ignored -> {});
                     client.connect(storagePort, storage)
                             .onSuccess(upstream -> forward(node, upstream))
-                            .onFailure(refused -> node.close());
+                            .onFailure(refused -> close(node));
                 })
                 .listen(0, address)
                 .await()
@@ -42,9 +42,13 @@ final class StorageProxy {
         return () -> delayMillis = 0;
     }
 
+    private static void close(NetSocket socket) {
+        var unused = socket.close();
+    }
+
     private void forward(NetSocket node, NetSocket upstream) {
-        upstream.handler(node::write).closeHandler(closed -> node.close()).exceptionHandler(ignored -> {});
-        node.closeHandler(closed -> upstream.close()).handler(bytes -> {
+        upstream.handler(node::write).closeHandler(closed -> close(node)).exceptionHandler(ignored -> {});
+        node.closeHandler(closed -> close(upstream)).handler(bytes -> {
             long delay = delayMillis;
             if (delay > 0 && REQUEST.matcher(bytes.toString(ISO_8859_1)).lookingAt()) {
                 node.pause();

@@ -13,7 +13,7 @@ import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.SystemClock;
-import io.vertx.core.Handler;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServer;
@@ -28,6 +28,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -43,7 +44,7 @@ class GrpcCheckVertxTest {
                     .formatted(FILES);
 
     private final List<String> requests = new CopyOnWriteArrayList<>();
-    private volatile Handler<HttpServerResponse> respond =
+    private volatile Function<HttpServerResponse, Future<Void>> respond =
             response -> response.putTrailer("grpc-status", "0").end("reply");
     private Vertx vertx;
     private HttpServer server;
@@ -60,14 +61,14 @@ class GrpcCheckVertxTest {
                         .setKeyCertOptions(new PemKeyCertOptions()
                                 .setCertPath(FILES + "/member.pem")
                                 .setKeyPath(FILES + "/member.key")))
-                .requestHandler(request -> request.body().onSuccess(body -> {
+                .requestHandler(request -> request.bodyHandler(body -> {
                     requests.add(String.join(
                             " ",
                             request.version().alpnName(),
                             request.path(),
                             request.getHeader("content-type"),
                             HexFormat.of().formatHex(body.getBytes())));
-                    respond.handle(request.response());
+                    var unused = respond.apply(request.response());
                 }))
                 .listen(0, "127.0.0.1")
                 .await(Waiting.SECONDS, TimeUnit.SECONDS);
