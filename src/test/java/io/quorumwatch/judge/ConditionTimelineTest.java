@@ -89,16 +89,30 @@ class ConditionTimelineTest {
     }
 
     @Test
-    void whatHadNotFiredYetBeginsAnewWhenWeCouldNotSee() {
+    void failedScrapesPauseAPendingPeriod() {
         ConditionTimeline timeline = partition();
         seenTrue(timeline, 0, 5);
         assertThat(timeline.unseen(BEGIN.plusSeconds(6), UnknownReason.STALE, false))
                 .isTrue();
 
-        seenTrue(timeline, 20, 29);
+        seenTrue(timeline, 20, 22);
+        assertThat(timeline.state()).isEqualTo(VerdictState.PENDING);
+        seenTrue(timeline, 23, 25);
+        assertThat(timeline.state()).isEqualTo(VerdictState.FIRING);
+    }
+
+    @Test
+    void scrapesThatFailForOverTwoMinutesRestartAPendingPeriod() {
+        ConditionTimeline timeline = partition();
+        seenTrue(timeline, 0, 5);
+        for (int second = 6; second < 130; second++) {
+            boolean unused = timeline.unseen(BEGIN.plusSeconds(second), UnknownReason.STALE, false);
+        }
+
+        seenTrue(timeline, 130, 139);
 
         assertThat(timeline.state()).isEqualTo(VerdictState.PENDING);
-        assertThat(timeline.since()).isEqualTo(BEGIN.plusSeconds(20));
+        assertThat(timeline.since()).isEqualTo(BEGIN.plusSeconds(130));
     }
 
     /** It holds for ten seconds, and twice for five somebody hides. */

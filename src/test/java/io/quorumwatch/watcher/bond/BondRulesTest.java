@@ -189,7 +189,7 @@ class BondRulesTest {
     }
 
     @Test
-    void aFiringBondConditionEndsWithItsMember() {
+    void aBondConditionPausesWhileItsMemberIsDown() {
         scene.run(10);
         scene.actor(2).has(3);
         scene.run(40);
@@ -199,7 +199,7 @@ class BondRulesTest {
         scene.expectUnknown(BOND_MISSING, "server-2", "member-unseen");
         scene.actor(2).restarts();
         scene.run(5);
-        scene.expect(BOND_MISSING, "server-2", VerdictState.PENDING);
+        scene.expectFiring(BOND_MISSING, "server-2", Severity.WARNING);
     }
 
     @Test
@@ -374,8 +374,8 @@ class BondRulesTest {
         three.expectUnknown(PARTITION, null, "member-unseen");
         three.actor(3).answers();
         three.run(2);
-        three.expect(BOND_MISSING, "server-2", VerdictState.PENDING);
-        three.expect(PARTITION, VerdictState.PENDING);
+        three.expect(BOND_MISSING, "server-2", VerdictState.FIRING);
+        three.expect(PARTITION, VerdictState.FIRING);
     }
 
     @Test
