@@ -5,72 +5,76 @@ consul: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, 
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
   connections-failing, client-check-failing, certificate-expiring, member-booting,
-  crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy, leaders-falling,
-  apply-backlog]
+  member-unstable, crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy,
+  leaders-falling, apply-backlog]
 etcd: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
   history-diverging, history-lost, member-lagging, catch-up-stuck, commit-frozen,
   proposals-failing, fsync-slow, backend-commit-slow, peer-round-trip-slow, database-quota-low,
   database-full, corruption-alarm, revision-diverged, apply-stalled, no-serving-member,
   member-not-serving, member-down, connections-failing, client-check-failing, certificate-expiring,
-  member-booting, member-hung, crash-loop, watcher-blind, cluster-not-ready, grpc-requests-failing,
-  grpc-error-rate-high, grpc-requests-slow, database-growing, database-fragmented,
-  file-descriptors-low, requests-expensive]
+  member-booting, member-hung, member-unstable, crash-loop, watcher-blind, cluster-not-ready,
+  grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow, database-growing,
+  database-fragmented, file-descriptors-low, requests-expensive]
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
-  member-unready, message-invalid, cross-safety-violated, message-undeclared, message-unverified,
-  messages-unread, finality-violated, chain-stalled, watcher-blind, cluster-not-ready,
-  node-behind, safe-message-unverified, nodes-disagree, blocks-unchecked, transactions-missing,
-  safe-head-stale, finalized-head-stale, rpc-rate-limited, checkpoint-failing]
+  member-unready, member-unstable, message-invalid, cross-safety-violated, message-undeclared,
+  message-unverified, messages-unread, finality-violated, chain-stalled, watcher-blind,
+  cluster-not-ready, node-behind, safe-message-unverified, nodes-disagree, blocks-unchecked,
+  transactions-missing, safe-head-stale, finalized-head-stale, rpc-rate-limited, checkpoint-failing]
 mosaik: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, no-serving-member, member-not-serving,
   catalog-shift, discovery-slow, attestation-refused, member-down, connections-failing,
-  certificate-expiring, member-booting, member-hung, crash-loop, universe-incident,
-  watcher-blind, cluster-not-ready, rival-leader]
+  certificate-expiring, member-booting, member-hung, member-unstable, crash-loop,
+  universe-incident, watcher-blind, cluster-not-ready, rival-leader]
 netsy: [leader-absent, leader-multiple, leader-churn, election-fruitless, elector-absent,
   elector-multiple, bond-missing, partition, bond-flapping, quorum-lost, quorum-margin,
   history-rewritten, history-diverging, member-lagging, catch-up-stuck, proposals-failing,
   no-serving-member, member-not-serving, quorum-writes-lost, object-storage-behind,
   server-registry-incomplete, member-down, connections-failing, client-check-failing,
-  certificate-expiring, member-booting, member-degraded, lead-change-stuck, crash-loop,
-  watcher-blind, cluster-not-ready, quorum-rollbacks, replicas-ineligible, replica-receipts-stale,
-  replica-data-gap, sync-writes-late, commits-failing, database-write-failed, replica-writes-failing,
-  flushes-failing, object-storage-failing, object-storage-lag, chunk-buffer-pressure,
-  object-storage-slow, object-storage-reads-failing, storage-retry-pressure, peer-retry-pressure,
-  primary-elections-failing, primary-election-slow, registration-slow, registration-retrying,
-  node-deregistered, local-db-rebuilt, compaction-failing, compaction-slow, compaction-blocked,
-  snapshot-failing, snapshot-stale, proxy-requests-failing, client-requests-slow]
+  certificate-expiring, member-booting, member-degraded, lead-change-stuck, member-unstable,
+  crash-loop, watcher-blind, cluster-not-ready, quorum-rollbacks, replicas-ineligible,
+  replica-receipts-stale, replica-data-gap, sync-writes-late, commits-failing, database-write-failed,
+  replica-writes-failing, flushes-failing, object-storage-failing, object-storage-lag,
+  chunk-buffer-pressure, object-storage-slow, object-storage-reads-failing, storage-retry-pressure,
+  peer-retry-pressure, primary-elections-failing, primary-election-slow, registration-slow,
+  registration-retrying, node-deregistered, local-db-rebuilt, compaction-failing,
+  compaction-slow, compaction-blocked, snapshot-failing, snapshot-stale, proxy-requests-failing,
+  client-requests-slow]
 nomad: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
   connections-failing, client-check-failing, certificate-expiring, member-booting,
-  crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy, leaders-falling,
-  apply-backlog]
+  member-unstable, crash-loop, watcher-blind, cluster-not-ready, autopilot-unhealthy,
+  leaders-falling, apply-backlog]
 patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, member-lagging,
   catch-up-stuck, no-serving-member, member-not-serving, member-down, connections-failing,
-  client-check-failing, certificate-expiring, crash-loop, watcher-blind, cluster-not-ready,
-  postgres-stopped, dcs-unreachable, patroni-stuck, sync-standby-missing, replica-not-streaming,
-  replay-behind, failover-paused]
+  client-check-failing, certificate-expiring, member-unstable, crash-loop, watcher-blind,
+  cluster-not-ready, postgres-stopped, dcs-unreachable, patroni-stuck, sync-standby-missing,
+  replica-not-streaming, replay-behind, failover-paused]
 vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
-  connections-failing, client-check-failing, certificate-expiring, crash-loop, watcher-blind,
-  cluster-not-ready, node-sealed, node-removed, node-uninitialized, audit-failing,
-  requests-stuck, autopilot-unhealthy, apply-backlog, token-expiring, file-descriptors-low]
+  connections-failing, client-check-failing, certificate-expiring, member-unstable,
+  crash-loop, watcher-blind, cluster-not-ready, node-sealed, node-removed, node-uninitialized,
+  audit-failing, requests-stuck, autopilot-unhealthy, apply-backlog, token-expiring,
+  file-descriptors-low]
 zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, no-serving-member, member-not-serving,
   round-stall, round-slow, participants-zero, clients-missing, server-registry-incomplete,
   catalog-shift, discovery-slow, attestation-expiring, attestation-refused, member-down,
-  connections-failing, certificate-expiring, member-booting, member-hung, crash-loop,
-  resources-outside-baseline, traffic-outside-baseline, universe-incident, escalation,
-  watcher-blind, cluster-not-ready, rival-leader, participants-low]
+  connections-failing, certificate-expiring, member-booting, member-hung, member-unstable,
+  crash-loop, resources-outside-baseline, traffic-outside-baseline, universe-incident,
+  escalation, watcher-blind, cluster-not-ready, rival-leader, participants-low]
 zksync: [member-down, connections-failing, certificate-expiring, member-booting, component-affected,
-  member-unready, data-diverged, sync-behind, watcher-blind, cluster-not-ready, chain-unavailable,
-  component-stalled, node-rolled-back]
+  member-unready, data-diverged, sync-behind, member-unstable, crash-loop, watcher-blind,
+  cluster-not-ready, chain-unavailable, component-stalled, node-rolled-back, main-node-unreachable,
+  blocks-stopped, block-too-old, batches-uncommitted, batches-unproven, batches-unexecuted,
+  connection-pool-full]
 zookeeper: [leader-absent, leader-multiple, leader-churn, bond-missing, partition,
   bond-flapping, quorum-lost, quorum-margin, voter-unwatched, member-lagging, catch-up-stuck,
   fsync-slow, no-serving-member, member-not-serving, member-down, connections-failing,
-  client-check-failing, certificate-expiring, member-booting, watcher-blind, cluster-not-ready,
-  digest-mismatch, connections-rejected, file-descriptors-low]
+  client-check-failing, certificate-expiring, member-booting, member-unstable, watcher-blind,
+  cluster-not-ready, digest-mismatch, connections-rejected, file-descriptors-low]

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RunbookWordingTest {
 
     private static final Set<String> ACRONYMS = Set.of(
-            "API", "CORRUPT", "CPU", "DHT", "DNS", "GET", "HTTP", "JSON", "LAN", "MB", "MR_TD", "NOSPACE", "NTP", "RPC",
-            "DCS", "HTTPS", "REST", "SIGTERM", "TLS", "URL", "WAL", "ACL", "SIGHUP", "TCP", "UDP");
+            "API", "CORRUPT", "CPU", "DHT", "DNS", "GET", "HTTP", "IP", "JSON", "LAN", "MB", "MR_TD", "NOSPACE", "NTP",
+            "RPC", "DCS", "HTTPS", "REST", "SIGTERM", "TLS", "URL", "WAL", "ACL", "SIGHUP", "TCP", "UDP");
 
     @TempDir
     private Path directory;
