@@ -117,10 +117,9 @@ final class CauseHistory {
                 activeSince.putIfAbsent(candidate.id(), now);
             }
             if (!merged.containsKey(candidate.id())) {
-                // No earlier fault accounts for a member that is back with an error.
+                // No earlier fault accounts for a member that is back with an error that outlasts a normal restart.
                 boolean own = isActive(candidate)
-                        && ProcessFacts.respondsWithError(
-                                file.member(candidate.id().subject()));
+                        && ProcessFacts.keepsErring(file.member(candidate.id().subject()), now);
                 add(candidate, own ? List.of() : past, merged, now);
             }
         }

@@ -40,6 +40,11 @@ public final class ProcessFacts {
         return member != null && member.look().isUnusable() && !member.look().mayBeAStandIn();
     }
 
+    static boolean keepsErring(@Nullable MemberCase member, Instant now) {
+        Instant since = member == null ? null : member.history().observed().failingSince();
+        return respondsWithError(member) && since != null && now.isAfter(since.plus(JOINS_WITHIN));
+    }
+
     /** Whether its name led to it before, and is not known any more. */
     static boolean lostItsName(MemberCase member) {
         return member.look().failure() == ScrapeFailure.DNS && member.page() != null;
