@@ -41,6 +41,10 @@ final class ConditionTimeline {
     private static final Duration ELECTIONS_LAST = Duration.ofSeconds(15);
 
     private static final Duration SCRAPES_FAIL = Duration.ofMinutes(2);
+
+    /** For a condition that has fired. After a longer absence, a member needs time to recover before it fires again. */
+    private static final Duration BRIEF_FAILURE = Duration.ofSeconds(5);
+
     private static final Set<UnknownReason> FAILED_SCRAPE =
             Set.of(UnknownReason.MEMBER_UNSEEN, UnknownReason.MAJORITY_UNSEEN, UnknownReason.STALE);
 
@@ -194,7 +198,9 @@ final class ConditionTimeline {
             fired = false;
         }
         boolean standsStill = resuming || electing || agentPaused || why == UnknownReason.MEMBER_HIDDEN;
-        standsStill |= !fired && FAILED_SCRAPE.contains(why) && isHiddenForLessThan(SCRAPES_FAIL, now);
+        standsStill |= !fired
+                && FAILED_SCRAPE.contains(why)
+                && isHiddenForLessThan(unresolved ? BRIEF_FAILURE : SCRAPES_FAIL, now);
         if (standsStill && trueSince != null) {
             hiddenSince = hiddenSince == null ? now : hiddenSince;
         } else if (!fired) {

@@ -43,7 +43,7 @@ class RejectingServerTest {
 
         assertThat(reportsSince(run, "2026-12-26T20:00:23Z"))
                 .allSatisfy(incident -> assertThat(incident.firstCause().next())
-                        .contains("If there is no leader", "addresses", "peers.json"));
+                        .contains("If no server has one", "addresses", "peers.json"));
         assertThat(run.healthAt(END)).isEqualTo(HealthStatus.NOT_READY);
     }
 }
