@@ -113,11 +113,11 @@ final class Ensemble implements Cluster {
         return "{basic-auth: {username: quorumwatch, password-file: %s}}".formatted(password);
     }
 
+    /** Removes the password. With another one, a check that has not run yet would create its znode and pass. */
     @Override
     public Undo rejectWriteCheck() {
-        String write = "printf %s >%s/digest-password";
-        Commands.run(write, "rotated", testbed.files());
-        return () -> Commands.run(write, "laboratory", testbed.files());
+        Commands.run("cd %s; mv digest-password removed", testbed.files());
+        return () -> Commands.run("cd %s; mv removed digest-password", testbed.files());
     }
 
     /** The lab's ZooKeeper client has the agent's address. */

@@ -19,6 +19,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.junit5.VertxExtension;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -131,6 +134,15 @@ class ZooKeeperCheckVertxTest {
                 .isTrue();
         assertThat(requests.get("auth")).contains("digest", "writer:secret-2");
         assertThat(requests.get("create")).contains("auth").doesNotContain("world");
+    }
+
+    @Test
+    void aRemovedPasswordFileIsAWrongSetting(@TempDir Path directory) throws Exception {
+        Path file = Files.writeString(directory.resolve("password"), "secret");
+        String keys = "write-check: {basic-auth: {username: u, password-file: " + file + "}},";
+        assertThat(check("write", keys).passed()).isTrue();
+        Files.delete(file);
+        assertThat(afterScrape(ScrapeFailure.TIMEOUT).fault()).isEqualTo(Fault.SETTINGS);
     }
 
     @Test
