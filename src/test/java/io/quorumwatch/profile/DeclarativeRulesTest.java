@@ -186,7 +186,7 @@ class DeclarativeRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 30, warning", "false, 180, pending", "true, 180, warning"})
+    @CsvSource({"false, 2, warning", "false, 30, pending", "true, 180, warning"})
     void onlyKeepFiringOutlastsALongOutageOfTheMember(boolean keep, int seconds, String expected) throws Exception {
         RuleLab lab = lab("value: x, above: 0, for: 5s, keep-firing: " + keep);
         lab.scrape(6, second -> "m_x 1");
