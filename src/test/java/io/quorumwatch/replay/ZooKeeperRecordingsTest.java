@@ -99,6 +99,6 @@ class ZooKeeperRecordingsTest {
     void aStoppedServerThatIsNoVoterMayHaveBeenRemoved() {
         Replayed replayed = Replayed.of("findings/zookeeper/removed-server");
         assertThat(replayed.incidentAt(Replayed.END).causes().get(0).next())
-                .isEqualTo("Take zk-1 out of the agent's configuration, because it is no longer in the ensemble.");
+                .contains("zk-1 is no longer in the ensemble", "take it out of the agent's configuration");
     }
 }
