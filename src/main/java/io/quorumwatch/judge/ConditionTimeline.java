@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>Unknown is unknown at once. Where it is we who cannot see, it resolves nothing: what fired before goes on firing when it
  *       is seen true again, and must be seen calm for the clearing time before it is ok. Where only a member hides that may be
  *       there, or a leader is being elected, its holds stand still and go on when it is seen true again. Where there is nothing to be
- *       seen, another condition has taken over, and a hold starts anew.
- *   <li>Failed scrapes pause a pending period. Only an outage longer than {@link #SCRAPES_FAIL} restarts it.
+ *       seen, another condition has taken over, and the pending period restarts.
+ *   <li>Failed scrapes pause a pending period. Only an outage longer than {@link #SCRAPES_FAIL} restarts it, or one longer than
+ *       {@link #BRIEF_FAILURE} once the condition has fired.
  *   <li>A missing input resolves nothing: a condition that fired stays active until it is false, or its {@link InputSource} is replaced.
  * </ul>
  *

@@ -38,7 +38,12 @@ record CheckRun(
         return shared.files().tls(endpoint.access());
     }
 
-    /** For a TCP connection. A filtered port must fail before the deadline, to be told from a server that hangs. */
+    /** Shorter than the deadline, which distinguishes a filtered port from a server that hangs. */
+    int connectTimeoutMillis() {
+        return (int) timeout().toMillis() - 500;
+    }
+
+    /** For a TCP connection. */
     Future<ConnectOptions> connectOptions() {
         return shared.files()
                 .tunnel(endpoint.access())
@@ -47,7 +52,7 @@ record CheckRun(
                         .setHost(endpoint.verifiedName())
                         .setPort(endpoint.port())
                         .setProxyOptions(proxy)
-                        .setTimeout((int) timeout().toMillis() - 500));
+                        .setTimeout(connectTimeoutMillis()));
     }
 
     /** Registers the closing of a connection. It runs at once if the run is over. */

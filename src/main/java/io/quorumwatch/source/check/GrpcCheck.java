@@ -51,8 +51,7 @@ final class GrpcCheck implements Check {
                     .createHttpClient(new HttpClientOptions()
                             .setProtocolVersion(HttpVersion.HTTP_2)
                             .setUseAlpn(true)
-                            // A filtered port must fail before the deadline, to be told from a server that hangs.
-                            .setConnectTimeout((int) run.timeout().toMillis() - 500));
+                            .setConnectTimeout(run.connectTimeoutMillis()));
         }
         Endpoint to = new Endpoint(member.host(), member.port(), true, spec.path(), member.authority(), access);
         Requests requests = new Requests(client, run.shared().files());
