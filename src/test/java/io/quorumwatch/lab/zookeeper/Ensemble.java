@@ -113,11 +113,16 @@ final class Ensemble implements Cluster {
         return "{basic-auth: {username: quorumwatch, password-file: %s}}".formatted(password);
     }
 
-    /** Removes the password. With another one, a check that has not run yet would create its znode and pass. */
+    /** Changes the password once the check has created its znode. A missing file would block the shared agent's reloads. */
     @Override
     public Undo rejectWriteCheck() {
-        Commands.run("cd %s; mv digest-password removed", testbed.files());
-        return () -> Commands.run("cd %s; mv removed digest-password", testbed.files());
+        InetSocketAddress server = new InetSocketAddress(testbed.hosts().get(0).address(), CLIENT_PORT);
+        Time.require(
+                "the write check has run",
+                Duration.ofMinutes(1),
+                () -> ZooKeeperClient.exists(sockets(), server, "/quorumwatch"));
+        Commands.run("cd %s; printf other >next; mv next digest-password", testbed.files());
+        return () -> Commands.run("cd %s; printf laboratory >next; mv next digest-password", testbed.files());
     }
 
     /** The lab's ZooKeeper client has the agent's address. */

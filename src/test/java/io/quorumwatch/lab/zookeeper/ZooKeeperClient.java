@@ -20,11 +20,14 @@ final class ZooKeeperClient {
 
     private static final int ALL_PERMISSIONS = 31;
     private static final int CREATE = 1;
+    private static final int EXISTS = 3;
     private static final int SET_DATA = 5;
     private static final int RECONFIG = 16;
     private static final int NULL_STRING = -1;
     private static final int CLOSE_SESSION = -11;
     private static final int ANY_VERSION = -1;
+    private static final int CONNECTION_LOSS = -4;
+    private static final int NO_AUTH = -102;
 
     /** A reply starts with the request's id and a zxid. */
     private static final int ERROR_OFFSET = 12;
@@ -43,7 +46,7 @@ final class ZooKeeperClient {
                 .put(text("world"))
                 .put(text("anyone"))
                 .putInt(0);
-        return execute(sockets, server, request) || set(sockets, server, new byte[0]);
+        return execute(sockets, server, request) == 0 || set(sockets, server, new byte[0]);
     }
 
     private static ByteBuffer text(String text) {
@@ -56,26 +59,33 @@ final class ZooKeeperClient {
 
     /** Sets the data of the lab's znode in a new session, and returns whether the server confirmed it in time. */
     static boolean set(SocketFactory sockets, InetSocketAddress server, byte[] data) {
-        return execute(sockets, server, setDataRequest(data));
+        return execute(sockets, server, setDataRequest(data)) == 0;
+    }
+
+    /** Whether the znode exists, even if its ACL denies this client. */
+    static boolean exists(SocketFactory sockets, InetSocketAddress server, String path) {
+        ByteBuffer request =
+                ByteBuffer.allocate(64).putInt(1).putInt(EXISTS).put(text(path)).put((byte) 0);
+        int code = execute(sockets, server, request);
+        return code == 0 || code == NO_AUTH;
     }
 
     /** Adds or changes a server, given as its line in the configuration. */
     static boolean reconfigure(InetSocketAddress server, String line) {
         byte[] joining = line.getBytes(StandardCharsets.UTF_8);
-        return execute(
-                SocketFactory.getDefault(),
-                server,
-                ByteBuffer.allocate(32 + joining.length)
-                        .putInt(1)
-                        .putInt(RECONFIG)
-                        .putInt(joining.length)
-                        .put(joining)
-                        .putInt(NULL_STRING)
-                        .putInt(NULL_STRING)
-                        .putLong(ANY_VERSION));
+        ByteBuffer request = ByteBuffer.allocate(32 + joining.length)
+                .putInt(1)
+                .putInt(RECONFIG)
+                .putInt(joining.length)
+                .put(joining)
+                .putInt(NULL_STRING)
+                .putInt(NULL_STRING)
+                .putLong(ANY_VERSION);
+        return execute(SocketFactory.getDefault(), server, request) == 0;
     }
 
-    private static boolean execute(SocketFactory sockets, InetSocketAddress server, ByteBuffer request) {
+    /** Returns the reply's error code, which is 0 for success. */
+    private static int execute(SocketFactory sockets, InetSocketAddress server, ByteBuffer request) {
         long deadline = Time.now() + Http.TIMEOUT.toMillis();
         try (Socket socket = sockets.createSocket()) {
             socket.connect(server, (int) Http.TIMEOUT.toMillis());
@@ -84,11 +94,11 @@ final class ZooKeeperClient {
             send(socket, connectRequest());
             ByteBuffer unused = receive(socket, deadline);
             send(socket, request);
-            boolean confirmed = receive(socket, deadline).getInt(ERROR_OFFSET) == 0;
+            int code = receive(socket, deadline).getInt(ERROR_OFFSET);
             send(socket, ByteBuffer.allocate(8).putInt(2).putInt(CLOSE_SESSION));
-            return confirmed;
+            return code;
         } catch (IOException failed) {
-            return false;
+            return CONNECTION_LOSS;
         }
     }
 
