@@ -1,5 +1,6 @@
 package io.quorumwatch.generate;
 
+import static io.quorumwatch.testing.ManualBlocks.assertCurrent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -271,21 +272,5 @@ class ReferenceTablesTest {
 
     private static String row(String... cells) {
         return Stream.of(cells).map(cell -> cell.replace("|", "\\|")).collect(Collectors.joining(" | ", "| ", " |\n"));
-    }
-
-    private static void assertCurrent(String page, String name, CharSequence table) throws IOException {
-        Path file = Path.of("src/docs", page);
-        String text = Files.readString(file);
-        String marker = "<!-- generated: " + name + " -->\n";
-        assertThat(text).contains(marker);
-        int start = text.indexOf(marker) + marker.length();
-        String expected = text.substring(0, start) + table + text.substring(text.indexOf("<!-- end -->", start));
-        if (System.getenv("UPDATE_DOCS") != null) {
-            Files.writeString(file, expected);
-        }
-        assertThat(file)
-                .as("regenerate with: UPDATE_DOCS=1 ./mvnw test -Dtest=ReferenceTablesTest")
-                .usingCharset("UTF-8")
-                .hasContent(expected);
     }
 }
