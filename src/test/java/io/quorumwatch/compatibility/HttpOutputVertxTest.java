@@ -74,7 +74,7 @@ class HttpOutputVertxTest {
     void keepsJsonFieldsAndMetrics() throws Exception {
         Set<String> fields = new TreeSet<>();
         for (var fixture : FIXTURES.entrySet()) {
-            for (String directory : List.of("http/", "8b6ed980/http/", "826ebd22/http/")) {
+            for (String directory : List.of("http/", "8b6ed980/http/", "826ebd22/http/", "72312fcd/http/")) {
                 Path file = Released.file(directory + fixture.getValue() + ".json");
                 fields.addAll(fields(fixture.getKey(), JSON.readTree(file.toFile())));
             }
@@ -82,8 +82,9 @@ class HttpOutputVertxTest {
         // These depend on the load of the machine and on how long the static mock has been running.
         fields.removeIf(field -> field.matches(".*\\.components\\.(agent|committee)/\\w+\\.(reason|details).*"));
         fields.removeIf(field -> field.contains(".impact.members.server-1"));
-        Set<Set<String>> series = series(
-                Files.readString(Released.file("series.txt")) + Files.readString(Released.file("826ebd22/series.txt")));
+        Set<Set<String>> series = series(Files.readString(Released.file("series.txt"))
+                + Files.readString(Released.file("826ebd22/series.txt"))
+                + Files.readString(Released.file("72312fcd/series.txt")));
 
         Eventually.passes("every released field and series is seen", Waiting.LIMIT, () -> {
             for (String path : FIXTURES.keySet()) {

@@ -16,8 +16,8 @@ import java.nio.file.Path;
  * {@code VertxMetrics}, and every type in their signatures. The journal, recording, series and HTTP responses come from
  * running {@code agent.yaml} against mock members, with etcd-2 down.
  *
- * <p>826ebd22 is 0.2.0. Its {@code keys.txt} lists only the keys that it added, and its rosters belong to the clusters in its
- * {@code fleet.yaml}.
+ * <p>826ebd22 is 0.2.0, and 72312fcd is 0.3.0. Their {@code keys.txt} lists only the keys that no older list has, and their rosters
+ * belong to the clusters in their {@code fleet.yaml}.
  */
 final class Released {
 

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +35,7 @@ class ReleasedNamesTest {
             new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
 
     @ParameterizedTest
-    @ValueSource(strings = {"8b6ed980", "826ebd22"})
+    @ValueSource(strings = {"8b6ed980", "826ebd22", "72312fcd"})
     void keepsMetricsSignalsConditionsCausesAndLimits(String release) throws IOException {
         Set<String> missing = new TreeSet<>(Files.readAllLines(Released.file(release + "/names.txt")));
 
@@ -46,7 +45,7 @@ class ReleasedNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"8b6ed980", "826ebd22"})
+    @ValueSource(strings = {"8b6ed980", "826ebd22", "72312fcd"})
     void keepsDocumentedRoutesAndJsonFields(String release) throws IOException {
         Set<String> missing = api(Released.file(release + "/openapi.yaml"));
         assertThat(missing).contains("/paths//health/get");
@@ -58,7 +57,7 @@ class ReleasedNamesTest {
 
     @ParameterizedTest
     @CsvFileSource(
-            resources = {"/released/8b6ed980/keys.txt", "/released/826ebd22/keys.txt"},
+            resources = {"/released/8b6ed980/keys.txt", "/released/826ebd22/keys.txt", "/released/72312fcd/keys.txt"},
             delimiter = '|')
     void keepsConfigurationAndProfileKeys(String file, String template, String keys) {
         assertThat(isUnknown(file, template, "no-such-key")).isTrue();
@@ -67,9 +66,10 @@ class ReleasedNamesTest {
                 .isEmpty();
     }
 
-    @Test
-    void keepsChartValues() throws IOException {
-        Set<String> missing = valuePaths("", yaml(Released.file("826ebd22/chart-values.yaml")));
+    @ParameterizedTest
+    @ValueSource(strings = {"826ebd22", "72312fcd"})
+    void keepsChartValues(String release) throws IOException {
+        Set<String> missing = valuePaths("", yaml(Released.file(release + "/chart-values.yaml")));
         assertThat(missing).contains(".guard.certManager.enabled");
 
         missing.removeAll(valuePaths("", yaml(Path.of("conf/helm/quorumwatch/values.yaml"))));

@@ -14,11 +14,25 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The name of a roster's file is derived from the configuration, so it is part of the format. */
 class ReleasedRostersTest {
 
     private static final Path RELEASE = Path.of("src/test/resources/released/826ebd22");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dns", "listed", "pods"})
+    void readsFailedVotersUnderTheStableKey(String name) {
+        Path release = RELEASE.resolveSibling("72312fcd");
+        ClusterConfig cluster = cluster(release, name);
+
+        Roster.State stored = new RosterStore(release).load(RosterStore.key(cluster), RosterStore.stableKey(cluster));
+
+        assertThat(stored.failures())
+                .extracting(failure -> failure.voter().name(), Losses.Failure::votes)
+                .containsExactly(tuple("etcd-1", 2L));
+    }
 
     @ParameterizedTest
     @CsvSource({
@@ -27,10 +41,7 @@ class ReleasedRostersTest {
         "pods, http://etcd-1.etcd.storage.svc:2379/metrics"
     })
     void restoresAVoterThatNoSourceReturns(String name, String voter) {
-        ClusterConfig cluster = TestClusters.load(RELEASE.resolve("fleet.yaml")).stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+        ClusterConfig cluster = cluster(RELEASE, name);
 
         Roster.State stored = new RosterStore(RELEASE).load(RosterStore.key(cluster), RosterStore.stableKey(cluster));
         Roster roster = new Roster();
@@ -43,5 +54,12 @@ class ReleasedRostersTest {
         assertThat(found.members())
                 .extracting(MemberConfig::name, MemberConfig::displayUrl)
                 .contains(tuple("etcd-1", voter));
+    }
+
+    private static ClusterConfig cluster(Path release, String name) {
+        return TestClusters.load(release.resolve("fleet.yaml")).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 }
