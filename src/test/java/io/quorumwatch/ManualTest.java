@@ -21,6 +21,7 @@ import org.yaml.snakeyaml.Yaml;
 class ManualTest {
 
     private static final Path README = Path.of("README.md");
+    private static final Path MANUAL = Path.of("src/docs");
     private static final String CODE_BLOCK = "(?s)```.*?```";
     private static final String CLUSTER =
             "clusters: [{name: kv, profile: etcd, members: [{metrics: 'http://127.0.0.1:1'}]}]\n";
@@ -29,7 +30,7 @@ class ManualTest {
     private Path directory;
 
     static List<Path> pages() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("src/docs"))) {
+        try (Stream<Path> files = Files.walk(MANUAL)) {
             return Stream.concat(
                             Stream.of(README),
                             files.filter(file -> file.toString().endsWith(".md"))
@@ -39,9 +40,12 @@ class ManualTest {
     }
 
     @Test
-    void theReadmeLinksToEveryPage() throws IOException {
+    void theReadmeLinksToEveryTopLevelPage() throws IOException {
         assertThat(Files.readString(README))
-                .contains(pages().stream().skip(1).map(page -> "(" + page + ")").toList());
+                .contains(pages().stream()
+                        .filter(page -> MANUAL.equals(page.getParent()))
+                        .map(page -> "(" + page + ")")
+                        .toList());
     }
 
     @ParameterizedTest
@@ -68,7 +72,7 @@ class ManualTest {
             List<String> keys = find("(?m)^([a-z-]+):", example);
             if (keys.contains("extends")) {
                 profile = example;
-            } else if (Stream.of("clusters", "agent", "http", "notify", "maintenance")
+            } else if (Stream.of("clusters", "agent", "http", "notify", "maintenance", "fleet")
                     .anyMatch(keys::contains)) {
                 Ended checked = check(keys.contains("clusters") ? example : example + CLUSTER, profile);
                 assertThat(checked.code()).as(checked.err()).isZero();

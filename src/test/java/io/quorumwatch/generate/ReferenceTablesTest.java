@@ -41,50 +41,57 @@ class ReferenceTablesTest {
 
     private final Scope scope = Scope.builtIn();
 
+    /** Each built-in profile has a page of its own. The agent's conditions are on the page that links to those. */
     @Test
     void conditionsAndLimitsAreCurrent() throws IOException {
-        StringBuilder conditions = new StringBuilder();
-        Map<String, StringBuilder> byConcern = new TreeMap<>();
-        scope.byCondition()
-                .forEach((key, users) -> byConcern
-                        .computeIfAbsent(
-                                users.get(0).spec(key).concern().word(),
-                                unused -> table("Condition", "Meaning", "Profiles, severity and limits"))
-                        .append(row(
-                                "`" + key + "`",
-                                RunbookPage.capitalised(RunbookPage.withCluster(
-                                        plainest(users).plan().text().summary(key, null), null)),
-                                Stream.concat(severities(key, users), limits(key, users))
-                                        .collect(Collectors.joining("<br>")))));
-        byConcern.forEach((concern, rows) -> conditions.append("\n## Concern: " + concern + "\n\n" + rows));
-        assertCurrent("conditions.md", "conditions", conditions);
+        List<String> links = new ArrayList<>();
+        for (RuleSet rules : scope.ruleSets()) {
+            if (rules.isAgent()) {
+                assertCurrent("conditions.md", "agent conditions", agentConditions(rules));
+            } else {
+                String profile = rules.names().get(0);
+                String page = "conditions/" + profile + ".md";
+                assertCurrent(page, "conditions", conditions(rules));
+                links.add("[" + profile + "](" + page + ")");
+            }
+        }
+        assertCurrent("conditions.md", "systems", String.join(",\n", links) + "\n");
     }
 
-    private Stream<String> severities(String key, List<RuleSet> users) {
-        return RuleSet.variants(
-                        users,
-                        rules -> List.of(
-                                rules.severities(key).replace(" after ", " ").replace(" immediately", "")
-                                        + (rules.plan().availability(key) != Availability.AFFECTED ? ", **503**" : "")))
-                .entrySet()
-                .stream()
-                .map(variant -> profiles(variant.getValue()) + ": " + variant.getKey());
+    private static StringBuilder conditions(RuleSet rules) {
+        StringBuilder table = table("Condition", "Meaning", "Severity", "Causes 503", "Limits", "Component");
+        for (String key : new TreeSet<>(rules.conditions())) {
+            table.append(row(
+                    "`" + key + "`",
+                    meaning(rules, key),
+                    rules.severities(key),
+                    rules.plan().availability(key) == Availability.AFFECTED ? "" : "yes",
+                    limits(rules, key),
+                    rules.spec(key).concern().word()));
+        }
+        return table;
     }
 
-    /** Each limit as it is written under {@code thresholds}, with its profiles unless all users of the condition share it. */
-    private Stream<String> limits(String key, List<RuleSet> users) {
-        return RuleSet.variants(
-                        users,
-                        rules -> rules.limits(key).entrySet().stream()
-                                .filter(limit -> !(limit.getKey().contains("above")
-                                        && limit.getValue().equals("0")))
-                                .map(limit -> "`" + limit.getKey().replaceAll(".*\\{(.*)}", "$1") + ": "
-                                        + limit.getValue() + "`")
-                                .toList())
-                .entrySet()
-                .stream()
-                .map(variant -> variant.getKey()
-                        + (variant.getValue().size() == users.size() ? "" : " (" + profiles(variant.getValue()) + ")"));
+    private static StringBuilder agentConditions(RuleSet rules) {
+        StringBuilder table = table("Condition", "Meaning", "Severity");
+        for (String key : new TreeSet<>(rules.conditions())) {
+            table.append(row("`" + key + "`", meaning(rules, key), rules.severities(key)));
+        }
+        return table;
+    }
+
+    private static String meaning(RuleSet rules, String key) {
+        return RunbookPage.capitalised(
+                RunbookPage.withCluster(rules.plan().text().summary(key, null), null));
+    }
+
+    /** Each limit as it is written under {@code thresholds}. */
+    private static String limits(RuleSet rules, String key) {
+        return rules.limits(key).entrySet().stream()
+                .filter(limit ->
+                        !(limit.getKey().contains("above") && limit.getValue().equals("0")))
+                .map(limit -> "`" + limit.getKey().replaceAll(".*\\{(.*)}", "$1") + ": " + limit.getValue() + "`")
+                .collect(Collectors.joining("<br>"));
     }
 
     /** Names the profiles, or those that are left out if they are few. */
