@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.fleet.SimulatedFleet.Node;
+import io.quorumwatch.testing.Seeds;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
@@ -160,10 +161,9 @@ class FailoverTest {
                 .isEqualTo(ids);
     }
 
-    /** Run more seeds with {@code -Dfleet.seeds=1000}. */
     @Test
     void randomAgentFailuresNeitherLoseNorResolveAnIncident() {
-        for (int seed = 0; seed < Integer.getInteger("fleet.seeds", 6); seed++) {
+        for (int seed = 0; seed < Seeds.count(6); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             SimulatedFleet fleet = new SimulatedFleet(1 + seed % 3);
             fleet.faults.add(random.nextBoolean() ? SLOW_DISK : OUTAGE);

@@ -39,10 +39,16 @@ class AlertmanagerIT {
                         () -> assertThat(agent.http().get("/health/kv").status())
                                 .isEqualTo(200));
                 etcd.kill(0);
+                Eventually.passes(
+                        "the alert names the cause",
+                        Waiting.LIMIT,
+                        () -> assertThat(onlyAlert(alertmanager)
+                                        .at("/annotations/cause")
+                                        .asText())
+                                .startsWith(
+                                        "member-stopped on " + etcd.member(0).name()));
                 before = onlyAlert(alertmanager);
                 assertThat(before.at("/labels/watched").asText()).isEqualTo("kv");
-                assertThat(before.at("/annotations/cause").asText())
-                        .startsWith("member-stopped on " + etcd.member(0).name());
                 assertThat(agent.http()
                                 .get("/metrics")
                                 .metrics()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.etcd.SharedEtcd;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.BusSubscriber;
 import io.quorumwatch.testing.process.EtcdCluster;
@@ -17,12 +18,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the agent says of a real etcd cluster: through {@code /health}, {@code /metrics} and the event bus. */
 class EtcdClusterIT {
 
     /** Long enough for the longest hold of these conditions (15 s), or for their calm, and a slow machine. */
     private static final Duration AFTER_ITS_HOLD = Duration.ofSeconds(75);
+
+    @RegisterExtension
+    private static final SharedEtcd ETCD = new SharedEtcd();
 
     private EtcdCluster etcd;
     private EtcdWriter writer;
@@ -31,7 +36,7 @@ class EtcdClusterIT {
 
     @BeforeEach
     void watchAHealthyCluster() {
-        etcd = EtcdCluster.start(3);
+        etcd = ETCD.get();
         writer = EtcdWriter.start(etcd, 10);
         agent = AgentProcess.run(etcd.quickConfiguration("kv"));
         verdicts = BusSubscriber.of(agent.http(), "quorumwatch.verdict.kv");
@@ -40,7 +45,7 @@ class EtcdClusterIT {
 
     @AfterEach
     void stop() {
-        for (AutoCloseable part : new AutoCloseable[] {verdicts, agent, writer, etcd}) {
+        for (AutoCloseable part : new AutoCloseable[] {verdicts, agent, writer}) {
             close(part);
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.etcd.SharedEtcd;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.EtcdCluster;
@@ -17,11 +18,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The watched members follow a real etcd cluster's member list. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RosterIT {
+
+    @RegisterExtension
+    private static final SharedEtcd ETCD = new SharedEtcd();
 
     @TempDir
     private Path directory;
@@ -80,40 +89,41 @@ class RosterIT {
     }
 
     @Test
+    @Order(1) // Leaves the cluster intact for the next test.
     void aRecordingFollowsDiscovery() throws IOException {
-        try (EtcdCluster etcd = EtcdCluster.start(3)) {
-            Path config = Files.writeString(
-                    directory.resolve("q.yaml"),
-                    "clusters: [{name: kv, profile: etcd, probe-every: 1s, members: ['"
-                            + etcd.member(0).metrics() + "'], discover: {member-list: {allow: [127.0.0.1]}}}]");
-            Path changes = directory.resolve("kv/members.jsonl");
-            try (ChildProcess recorder =
-                    AgentProcess.command(directory, List.of("record", "-c", config.toString(), "--to", "kv"))) {
-                Eventually.passes(
-                        "all members are recorded",
-                        Waiting.LIMIT,
-                        () -> assertThat(changes).content().contains("etcd-1", "etcd-2", "etcd-3"));
-                var unused = recorder.stop(Waiting.LIMIT);
-            }
+        EtcdCluster etcd = ETCD.get();
+        Path config = Files.writeString(
+                directory.resolve("q.yaml"),
+                "clusters: [{name: kv, profile: etcd, probe-every: 1s, members: ['"
+                        + etcd.member(0).metrics() + "'], discover: {member-list: {allow: [127.0.0.1]}}}]");
+        Path changes = directory.resolve("kv/members.jsonl");
+        try (ChildProcess recorder =
+                AgentProcess.command(directory, List.of("record", "-c", config.toString(), "--to", "kv"))) {
+            Eventually.passes(
+                    "all members are recorded",
+                    Waiting.LIMIT,
+                    () -> assertThat(changes).content().contains("etcd-1", "etcd-2", "etcd-3"));
+            var unused = recorder.stop(Waiting.LIMIT);
         }
     }
 
     @Test
+    @Order(2)
     void aMajorityThatDiesAndLeavesDiscoveryIsQuorumLoss() throws IOException {
-        try (EtcdCluster etcd = EtcdCluster.start(3)) {
-            discover(etcd, 3);
-            try (AgentProcess agent = run("discover: {file-sd: ['" + directory.resolve("targets.json") + "']}")) {
-                awaitHealthy(agent, "etcd-1", "etcd-2", "etcd-3");
-                etcd.kill(1);
-                etcd.kill(2);
-                discover(etcd, 1);
-                Eventually.passes(
-                        "quorum loss pages",
-                        Duration.ofSeconds(75),
-                        () -> assertThat(agent.http().get("/api/v1/incidents").body())
-                                .contains("quorum-lost", "etcd-2", "etcd-3", "\"page\""));
-                assertThat(agent.events("members_changed")).isEmpty();
-            }
+        EtcdCluster etcd = ETCD.get();
+        discover(etcd, 3);
+        try (AgentProcess agent = run("discover: {file-sd: ['" + directory.resolve("targets.json") + "']}, thresholds: "
+                + EtcdCluster.SHORT_PERIODS)) {
+            awaitHealthy(agent, "etcd-1", "etcd-2", "etcd-3");
+            etcd.kill(1);
+            etcd.kill(2);
+            discover(etcd, 1);
+            Eventually.passes(
+                    "quorum loss pages",
+                    Duration.ofSeconds(75),
+                    () -> assertThat(agent.http().get("/api/v1/incidents").body())
+                            .contains("quorum-lost", "etcd-2", "etcd-3", "\"page\""));
+            assertThat(agent.events("members_changed")).isEmpty();
         }
     }
 
