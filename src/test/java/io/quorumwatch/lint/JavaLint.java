@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,53 +16,78 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Fails the build on any javac or Error Prone warning outside {@code src/lint/exclusions.txt}. It is a separate
- * compilation because {@code -Werror} cannot be limited to some files.
+ * Runs Error Prone on every source file, and NullAway on the main ones. Fails on any error, and on any warning outside
+ * {@code src/lint/exclusions.txt}. It is a separate compilation because {@code -Werror} cannot be limited to some files.
  */
 public final class JavaLint {
 
     private static final List<String> OPTIONS = List.of(
-            "-Werror",
-            // classfile and path report on dependencies' jars, not on our code.
-            "-Xlint:all,-classfile,-path,-processing,-serial,-try",
             "-proc:none",
             "-XDcompilePolicy=simple",
             "-XDaddTypeAnnotationsToSymbol=true",
             "--should-stop=ifError=FLOW",
+            // Error Prone finds DiscardedFuture and NullAway only on the processor path.
+            "-processorpath",
+            System.getProperty("java.class.path"));
+
+    private static final String ERROR_PRONE = String.join(
+            " ",
+            "-Xplugin:ErrorProne",
             // InlineMe would add Error Prone's annotations to the library's dependencies.
-            "-Xplugin:ErrorProne -Xep:InlineMeSuggester:OFF");
+            "-Xep:InlineMeSuggester:OFF",
+            "-Xep:CheckReturnValue:ERROR",
+            "-XepOpt:CheckReturnValue:Packages=io.quorumwatch",
+            "-XepOpt:NullAway:AnnotatedPackages=io.quorumwatch");
 
-    private JavaLint() {}
+    private final String output;
+    private final Set<Path> excluded;
+    private boolean failed;
 
-    /** Takes a directory for the class files, then the source directories. */
+    private JavaLint(String output, Path project) throws IOException {
+        this.output = output;
+        this.excluded = Files.readAllLines(project.resolve("src/lint/exclusions.txt")).stream()
+                .map(project::resolve)
+                .collect(Collectors.toSet());
+    }
+
+    /** Takes a directory for the class files, then the project's directory. */
     public static void main(String[] arguments) throws IOException {
+        Path project = Path.of(arguments[1]).toRealPath();
+        Map<Boolean, List<Path>> inMain;
+        try (Stream<Path> files = Files.walk(project.resolve("src"))) {
+            inMain = files.filter(file -> file.toString().endsWith(".java"))
+                    .collect(Collectors.partitioningBy(file -> file.startsWith(project.resolve("src/main"))));
+        }
+        JavaLint lint = new JavaLint(arguments[0], project);
+        lint.check(inMain.get(true), "-Xep:NullAway:ERROR");
+        lint.check(inMain.get(false), "-Xep:NullAway:OFF");
+        if (lint.failed) {
+            System.exit(1);
+        }
+        System.out.println("No errors or warnings");
+    }
+
+    /** The warning checks take most of the time, so the excluded files are compiled without them. */
+    private void check(List<Path> sources, String nullAway) throws IOException {
+        Map<Boolean, List<Path>> isExcluded = sources.stream().collect(Collectors.partitioningBy(excluded::contains));
+        // classfile and path report on dependencies' jars, not on our code.
+        compile(isExcluded.get(false), nullAway, "-Werror", "-Xlint:all,-classfile,-path,-processing,-serial,-try");
+        compile(isExcluded.get(true), nullAway + " -XepDisableAllWarnings", "-nowarn");
+    }
+
+    private void compile(List<Path> sources, String checks, String... warnings) throws IOException {
+        if (sources.isEmpty()) {
+            return;
+        }
         List<String> options = new ArrayList<>(OPTIONS);
-        // Error Prone finds DiscardedFuture only on the processor path.
-        options.addAll(List.of("-d", arguments[0], "-processorpath", System.getProperty("java.class.path")));
-        List<Path> sources = sources(List.of(arguments).subList(1, arguments.length));
+        options.addAll(List.of(warnings));
+        options.addAll(List.of("-d", output, ERROR_PRONE + " " + checks));
         JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = javac.getStandardFileManager(null, null, UTF_8)) {
             if (!javac.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
                     .call()) {
-                System.exit(1);
+                failed = true;
             }
         }
-        System.out.println("No warnings in " + sources.size() + " files");
-    }
-
-    private static List<Path> sources(List<String> directories) throws IOException {
-        Set<Path> excluded = Files.readAllLines(Path.of("src/lint/exclusions.txt")).stream()
-                .map(Path::of)
-                .collect(Collectors.toSet());
-        List<Path> sources = new ArrayList<>();
-        for (String directory : directories) {
-            try (Stream<Path> files = Files.walk(Path.of(directory))) {
-                files.filter(file -> file.toString().endsWith(".java") && !excluded.contains(file))
-                        // One compilation cannot hold both the main and the test description of a package.
-                        .filter(file -> !(file.startsWith("src/test") && file.endsWith("package-info.java")))
-                        .forEach(sources::add);
-            }
-        }
-        return sources;
     }
 }

@@ -15,9 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class JavaLintIT {
 
+    private static final String EXCLUDED = "src/main/java/io/quorumwatch/Old.java";
+
+    @TempDir
+    private Path project;
+
     @Test
-    void rejectsWarningsAndDiscardedFuturesInANewFile(@TempDir Path directory) throws IOException {
-        Files.writeString(directory.resolve("Sample.java"), """
+    void rejectsWarningsAndDiscardedFuturesOnlyInANewFile() throws IOException {
+        write("src/test/Sample.java", """
                 package sample;
                 class Sample {
                     boolean run(io.vertx.core.Vertx vertx, String left, String right) {
@@ -29,20 +34,55 @@ class JavaLintIT {
                     }
                 }
                 """);
+        write(EXCLUDED, "package io.quorumwatch; class Old { void run(io.vertx.core.Vertx vertx) { vertx.close(); } }");
+
+        assertThat(failures())
+                .contains(":4: warning: [DiscardedFuture]", ":5: warning: [DiscardedFuture]", "[ReferenceEquality]")
+                .doesNotContain(":6: warning", ":7: warning", "Old.java");
+    }
+
+    @Test
+    void rejectsErrorsInAnExcludedFileAndChecksNullnessOnlyInMainSources() throws IOException {
+        String source = """
+                package io.quorumwatch;
+                class %s {
+                    String name() { return null; }
+                    void run() { name(); }
+                    long fromAClassFile() { return io.quorumwatch.config.DurationText.parse("").toMillis(); }
+                }
+                """;
+        write(EXCLUDED, source.formatted("Old"));
+        write("src/test/Sample.java", source.formatted("Sample"));
+
+        assertThat(failures())
+                .contains(
+                        "Old.java:3: error: [NullAway]",
+                        "Old.java:4: error: [CheckReturnValue]",
+                        "Old.java:5: error: [NullAway]",
+                        "Sample.java:4: error: [CheckReturnValue]")
+                .doesNotContain("Sample.java:3");
+    }
+
+    private String failures() throws IOException {
+        write("src/lint/exclusions.txt", EXCLUDED);
         List<String> command = List.of(
                 Programs.java().toString(),
                 "@src/lint/java.options",
                 "-cp",
                 System.getProperty("java.class.path"),
                 JavaLint.class.getName(),
-                directory.toString(),
-                directory.toString());
+                project.toString(),
+                project.toString());
 
         try (ChildProcess lint = ChildProcess.start("lint", Path.of("."), Map.of(), command)) {
             assertThat(lint.awaitEnd(Waiting.LIMIT.multipliedBy(3))).isEqualTo(1);
-            assertThat(String.join("\n", lint.output()))
-                    .contains(":4: warning: [DiscardedFuture]", ":5: warning: [DiscardedFuture]", "[ReferenceEquality]")
-                    .doesNotContain(":6: warning", ":7: warning");
+            return String.join("\n", lint.output());
         }
+    }
+
+    private void write(String name, String text) throws IOException {
+        Path file = project.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
     }
 }
