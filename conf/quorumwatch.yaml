@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=./quorumwatch.schema.json
 # Example Quorumwatch configuration. Validate it with: quorumwatch check FILE
 # To generate one for running members: quorumwatch init URL...
 #

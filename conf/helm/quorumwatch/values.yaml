@@ -8,7 +8,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Required. The agent's configuration, as a mapping or with --set-file config=quorumwatch.yaml.
+# Required. The agent's configuration, as a mapping or with --set-file config=quorumwatch.yaml. Helm checks the keys of a mapping.
 # The chart sets http.listen, agent.journal-directory, fleet and guard. It is stored in a ConfigMap, so keep secrets out of it.
 config:
 

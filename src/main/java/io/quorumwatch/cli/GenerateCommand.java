@@ -8,6 +8,7 @@ import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.generate.AlertRules;
 import io.quorumwatch.generate.AlertTests;
+import io.quorumwatch.generate.ConfigSchema;
 import io.quorumwatch.generate.Dashboard;
 import io.quorumwatch.generate.Inhibitions;
 import io.quorumwatch.generate.RunbookPage;
@@ -27,7 +28,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code generate}: writes what operators load into Prometheus, Alertmanager and Grafana, and the runbook. */
-@Command(description = "Generate alerting rules, rule tests, inhibition rules, a dashboard or a runbook.")
+@Command(
+        description =
+                "Generate alerting rules, rule tests, inhibition rules, a dashboard, a runbook or the configuration schema.")
 final class GenerateCommand extends CommandGroup {
 
     private final Console console;
@@ -128,6 +131,11 @@ final class GenerateCommand extends CommandGroup {
     @Command(description = "A dashboard for Grafana.")
     int dashboards(@Mixin Source source, @Mixin Destination to) throws InvalidConfigException {
         return to.writeDocument(Dashboard.json(source.scope()), console);
+    }
+
+    @Command(description = "The JSON Schema of the configuration file, for editors.")
+    int schema(@Mixin Destination to) {
+        return to.writeDocument(ConfigSchema.json(Commands.vocabulary(Profiles.load())), console);
     }
 
     @Command(description = "A Markdown runbook with every condition, cause and fix.")

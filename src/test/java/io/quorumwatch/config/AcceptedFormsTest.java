@@ -7,6 +7,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.ConfigSchemas;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -61,6 +62,7 @@ class AcceptedFormsTest {
             """)
     void clusterSettings(String written, String canonical) throws Exception {
         assertThat(parse("", written)).isEqualTo(parse("", canonical));
+        assertThat(ConfigSchemas.errors(yaml("", written))).isEmpty();
     }
 
     @ParameterizedTest
@@ -74,6 +76,7 @@ class AcceptedFormsTest {
             """)
     void topLevelSettings(String written, String canonical) throws Exception {
         assertThat(parse(written, "")).isEqualTo(parse(canonical, "")).isNotEqualTo(parse("", ""));
+        assertThat(ConfigSchemas.errors(yaml(written, ""))).isEmpty();
     }
 
     @ParameterizedTest

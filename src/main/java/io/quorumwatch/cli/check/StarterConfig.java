@@ -53,7 +53,8 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
 
     /** A configuration with one cluster for each profile. The warnings become comments, so that they stay with the file. */
     String render(Map<String, List<Member>> byProfile, List<String> warnings) {
-        StringBuilder header = new StringBuilder("# Test this file with: quorumwatch check --live FILE\n");
+        StringBuilder header = new StringBuilder(SchemaComment.ofThisInstallation());
+        header.append("# Test this file with: quorumwatch check --live FILE\n");
         warnings.forEach(warning -> header.append("# Warning: " + warning.replaceAll("[^ -~]|\\$", "?") + "\n"));
         List<Map<String, Object>> clusters = new ArrayList<>();
         byProfile.forEach((profile, members) -> {

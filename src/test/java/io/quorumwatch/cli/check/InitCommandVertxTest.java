@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.cli.CliHarness.Ended;
+import io.quorumwatch.testing.ConfigSchemas;
 import io.quorumwatch.testing.Endpoints;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
@@ -146,6 +147,8 @@ class InitCommandVertxTest {
     /** Runs {@code check --live} on the output, with a timeout that suits a loaded machine. */
     private String checked(Ended init) throws IOException {
         assertThat(init.code()).as(init.err()).isZero();
+        assertThat(init.out()).startsWith("# yaml-language-server: $schema=");
+        assertThat(ConfigSchemas.errors(init.out())).isEmpty();
         String config = init.out().replace("    members:", "    poll-every: 1m\n    scrape-timeout: 30s\n    members:");
         Ended check = cli.run(
                 "check",

@@ -404,6 +404,9 @@ class HelmChartIT {
     @ParameterizedTest
     @CsvSource({
         "fleet.agnets=3, agnets",
+        "config.clusters[0].pol-every=1s, pol-every",
+        "config.clusters[0].poll-every=5, poll-every",
+        "config.notify.slack.min-severity=loud, min-severity",
         "fleet.replicas=4, must not exceed fleet.agents",
         "fleet.insecurePlaintext=true, only one of",
         "config.agent.id=a, named after its pod",
@@ -417,6 +420,27 @@ class HelmChartIT {
     void rejectsInvalidValues(String value, String message) {
         assertThat(Programs.require("helm")).isExecutable(); // Skips here, where the abort is not caught.
         assertThatThrownBy(() -> tools.template("fleet", "--set=" + value)).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "agent: {journal_directory: null}, http: {listen: null, external-url: ''}, fleet: null, guard: null",
+                "agent: '', http: [], maintenance: null, notify: {webhook_configs: {api_url: 'http://a'}, slack: 'http://b'}"
+            })
+    void acceptsEveryFormThatTheAgentOrTheTemplatesAccept(String settings) throws Exception {
+        Path values = tools.files().write("forms.yaml", """
+                config: {%s,
+                  x-defaults: &defaults {profile: etcd, scrape_interval: "${UNSET:-2s}", critical: "No", probe-every: off},
+                  clusters: [{<<: *defaults, name: 1, members: "a:1", labels: {tier: 1}, parameters: null,
+                    thresholds: {leader_churn: off, failed-scrapes: "5", x-note: [a]}}]}
+                """.formatted(settings));
+
+        assertThat(load(tools.template("single", "--values=" + values))
+                        .clusters()
+                        .get(0)
+                        .pollEvery())
+                .hasSeconds(2);
     }
 
     private JsonNode podTemplate(String values) {
