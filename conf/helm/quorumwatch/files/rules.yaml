@@ -323,7 +323,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the server rejects client connections{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: An address has reached maxClientCnxns, or the server has reached maxCnxns or its connection throttle. This text quotes default thresholds; the cluster's may differ. Search the log of the server for "Too many connections", which names the address. Fix that client if it leaks connections; if many clients share the address, raise `maxClientCnxns` in zoo.cfg. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: An address has reached maxClientCnxns, or the server has reached maxCnxns or its connection throttle. This text quotes default thresholds; the cluster's may differ. Search the log of the server for "Too many connections", which names the address. Fix that client if it leaks connections; if many clients share the address, raise `maxClientCnxns` in zoo.cfg. If the log says "Too many open files" instead, raise LimitNOFILE. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCorruptionAlarm
         expr: quorumwatch:condition_firing:alerting{condition="corruption-alarm"}
         labels:

@@ -1,5 +1,6 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ public final class LinkHistory {
 
     /** When the link was last down both ways, unless it has been up for a while since. */
     private @Nullable Instant cutUntil;
+
+    /** When it failed, unless it has been seen up since. A missed scrape does not end a failure. */
+    private @Nullable Instant failedAt;
 
     private LinkHistory(MemberHistory first, MemberHistory second) {
         this.first = first;
@@ -68,6 +72,9 @@ public final class LinkHistory {
             interruptions.begin(at);
             interruptions.blameNetwork();
         }
+        if (next != State.UNKNOWN) {
+            failedAt = Instants.since(failedAt, next != State.UP, at);
+        }
         state = next;
         since = at;
     }
@@ -86,7 +93,11 @@ public final class LinkHistory {
 
     /** The link as conditions name it. */
     public String name() {
-        return first.name() + "->" + second.name();
+        return link().name();
+    }
+
+    public Link link() {
+        return new Link(first.name(), second.name());
     }
 
     /** Whether one of its ends is a follower whose entries arrive too slowly. */
@@ -104,7 +115,8 @@ public final class LinkHistory {
 
     /** Whether the subject names this link, in either direction. */
     public boolean isNamed(String subject) {
-        return subject.equals(name()) || subject.equals(second.name() + "->" + first.name());
+        Link named = Link.parse(subject);
+        return named != null && named.hasSameEnds(link());
     }
 
     public boolean hasEnd(MemberHistory member) {
@@ -116,9 +128,12 @@ public final class LinkHistory {
         return state != State.UP && state != State.UNKNOWN;
     }
 
-    /** Whether its latest failure has outlasted those of a flapping link. */
+    /** Whether its present failure, or one that has only just ended, has outlasted those of a flapping link. */
     public boolean failedForLong(Instant now) {
-        return interruptions.isLong(now) || (isDown() && now.isAfter(since.plus(Episodes.MAX_LENGTH)));
+        Instant ended = interruptions.endedAt();
+        return failedAt != null
+                ? now.isAfter(failedAt.plus(Episodes.MAX_LENGTH))
+                : ended != null && interruptions.isLong(now) && now.isBefore(ended.plus(SETTLED));
     }
 
     /** The end that has lost the link while the other keeps it; null if they agree, or if a full cut may still be healing. */

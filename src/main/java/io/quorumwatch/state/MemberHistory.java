@@ -23,6 +23,7 @@ public final class MemberHistory {
     private final OutageHistory outage = new OutageHistory();
     private final Replication replication = new Replication();
     private final PauseHistory pauses = new PauseHistory();
+    private final RejoinHistory rejoin = new RejoinHistory();
     private final Episodes interruptions = new Episodes();
     private ObservedMember observed;
 
@@ -41,7 +42,7 @@ public final class MemberHistory {
         MemberReading reading = state.reading();
         starts.accept(reading, state.plan());
         refusals.accept(state);
-        outage.accept(next.connectivity());
+        outage.accept(next.connectivity(), reading);
         if (!reading.seen()) {
             interruptions.begin(reading.askedAt());
             completeSince = null;
@@ -85,6 +86,7 @@ public final class MemberHistory {
             settledAt = at.isBefore(settled) ? null : settled;
         }
         replication.accept(state, observed, partitioned);
+        rejoin.accept(state, observed);
     }
 
     /**
@@ -122,6 +124,11 @@ public final class MemberHistory {
 
     public Replication replication() {
         return replication;
+    }
+
+    /** Since when it has run after a restart without receiving anything from an available leader; null if it has rejoined or is down. */
+    public @Nullable Instant awaitsLeaderSince() {
+        return observed.up() ? rejoin.waitingSince() : null;
     }
 
     /** The periods in which it did not respond to scrapes. */

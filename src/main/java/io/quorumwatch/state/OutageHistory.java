@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,10 +21,13 @@ public final class OutageHistory {
     private Instant linkedUntil = Instant.MIN;
     private boolean missed;
     private boolean lost;
+    private boolean unreachable;
 
-    void accept(Connectivity connectivity) {
+    void accept(Connectivity connectivity, MemberReading reading) {
         Instant next = connectivity.sameFailureSince();
-        if (Objects.equals(next, since)) {
+        boolean continues = Objects.equals(next, since);
+        unreachable = reading.reachesNobody() || (unreachable && continues);
+        if (continues) {
             return;
         }
         since = next;
@@ -53,6 +57,11 @@ public final class OutageHistory {
     /** When the run began; null while the member responds. */
     public @Nullable Instant since() {
         return since;
+    }
+
+    /** Whether any scrape of the run could not connect. Scrapes of a dead host show that only intermittently. */
+    public boolean wasUnreachable() {
+        return unreachable;
     }
 
     /** Whether any peer lacked its link to the member at some time, or did not report it. */

@@ -45,6 +45,14 @@ remedies:
       `quorumwatch check --live FILE`.
   member-restarted.rejecting: *rejecting
   connections-failing:
+    - if: [detail.accepting]
+      step: New connections to {member} succeed again. Wait for the condition to clear.
+    - if: [detail.unanswered]
+      step: >-
+        New connections to {member} hang, as they do at its file descriptor limit. On {host}, compare `ls /proc/PID/fd | wc -l` with
+        /proc/PID/limits. At the limit, close the clients that leak connections (`ss -tn`) or raise LimitNOFILE. Otherwise check the firewall.
+    - if: [detail.failure=dns]
+      step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
     - if: [detail.failure=tls]
       step:
         - &limit >-
@@ -67,11 +75,13 @@ remedies:
       step: [*sides, *majority]
     - step: [*sides, "Do not restart any server, because that does not reconnect them.", "If they are connected, check every disk (`df`): a leader that cannot write steps down."]
   member-stopped:
-    - step:
-        - "{start}."
+    - if: [detail.needed]
+      step:
+        - Start {detail.needed} to restore quorum. {start}.
         - &rejoin-age >-
           If Consul refuses to start after more than `server_rejoin_age_max` (7 days) offline and the cluster has no leader, raise that
           setting. Do not wipe the data directory as the error suggests, because it may hold the only copy of the latest writes.
+    - step: ["{start}.", *rejoin-age]
   member-stopped.removed:
     - step:
         - >-

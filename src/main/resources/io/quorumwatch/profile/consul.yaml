@@ -67,6 +67,8 @@ signals:
         (Stats.serf_lan.members == '1' || (Stats.consul.leader_addr != '' &&
         sum([to_number(Stats.serf_lan.failed), to_number(Stats.serf_lan.left), `1`]) >= to_number(Stats.serf_lan.members)))
         && length("$peers") > `1`
+  # Its own gossip status: 2 is leaving, and 3 is left.
+  leaving: [{request: self, query: "Member.Status == `2` || Member.Status == `3`"}]
   autopilot-healthy: [{request: autopilot, field: /Healthy, only-when-leading: true, by-one-member: true}]
 
 identity: [{request: self, field: /Config/NodeName}]

@@ -145,13 +145,23 @@ causes:
     likelihood: likely
     explains: [member-not-serving, no-serving-member]
     remedy:
+      - if: [detail.accepting]
+        step: New connections to {member} succeed again. Wait for the condition to clear.
       - if: [detail.failure=tls]
-        step: New TLS connections fail. {certificate}.
+        unless: [detail.unanswered]
+        step: New TLS connections fail. {certificate}. If the handshake hangs, check its file descriptor limit (LimitNOFILE).
       - if: [detail.failure=dns]
         step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
       - >-
         Find the clients that hold connections to {member} on {host} (`ss -tn state established`) and close them, or raise LimitNOFILE.
         etcd stops accepting clients 150 below its file descriptor limit.
+  entries-not-arriving:
+    summary: Heartbeats reach a member but entries do not, as when the network drops large packets.
+    explains: [proposals-failing, peer-round-trip-slow, progress]
+    before: member-starved
+    remedy: >-
+      Test large packets from the host of {leader-name} with `ping -c 3 -M do -s 1472 {host}` (the MTU less 28 bytes). If only small ones
+      pass, correct the MTU on both hosts and any tunnel between them. Otherwise check for packet loss and full queues (`mtr`, `ss -ti`).
   cluster-reset:
     summary: One member was restarted as a cluster of its own, as with --force-new-cluster, and the others are gone.
     explains: [member-down, crash-loop, connectivity, leadership, history, progress]
@@ -278,6 +288,8 @@ remedies:
       succeeds. Only when `etcdctl endpoint health --cluster` succeeds, run `etcdctl member add {member} --learner --peer-urls=PEER_URL`,
       start it on a new data directory with the printed settings, and promote it too.
   member-stopped:
+    - if: [detail.needed]
+      step: Start {detail.needed} to restore quorum. {start}.
     - if: [detail.maybe_removed=true]
       step: "{start}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead."
     - "{start}."

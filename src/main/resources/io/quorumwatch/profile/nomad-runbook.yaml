@@ -47,6 +47,14 @@ remedies:
       `quorumwatch check --live FILE`.
   member-restarted.rejecting: *rejecting
   connections-failing:
+    - if: [detail.accepting]
+      step: New connections to {member} succeed again. Wait for the condition to clear.
+    - if: [detail.unanswered]
+      step: >-
+        New connections to {member} hang, as they do at its file descriptor limit. On {host}, compare `ls /proc/PID/fd | wc -l` with
+        /proc/PID/limits. At the limit, close the clients that leak connections (`ss -tn`) or raise LimitNOFILE. Otherwise check the firewall.
+    - if: [detail.failure=dns]
+      step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
     - if: [detail.failure=tls]
       step:
         - &limit >-

@@ -70,6 +70,7 @@ signals:
         (stats.serf.members == '1' || (stats.nomad.leader_addr != '' &&
         sum([to_number(stats.serf.failed), to_number(stats.serf.left), `1`]) >= to_number(stats.serf.members)))
         && length("$peers") > `1`
+  leaving: [{request: self, field: /member/Status, equals: [leaving, left], missing: 0}]
   autopilot-healthy: [{request: autopilot, field: /Healthy, only-when-leading: true, by-one-member: true}]
 
 identity: [{request: self, field: /member/Name}]

@@ -26,6 +26,7 @@ causes:
   requests-stuck: {summary: "Requests pile up on a node, and nothing is committed.", likelihood: likely}
   disk-stalled: &disk {explains: [requests-stuck]}
   disk-slow: *disk
+  file-descriptors-exhausted: {explains: [file-descriptors-low]}
   metrics-disabled:
     summary: A node rejects or redirects requests for its metrics, as it does with the default telemetry settings.
     explains: [member-down, watcher-blind]
@@ -87,7 +88,16 @@ remedies:
     - if: [detail.majority=true]
       step: [*sides, *majority]
     - step: [*sides, "Do not restart any node, because that does not reconnect them.", "If they are connected, check every disk (`df`): a leader that cannot write steps down."]
-  member-stopped: "{start}, then run `vault operator unseal` against it, unless it has auto-unseal."
+  member-stopped:
+    - if: [detail.needed]
+      step:
+        - Start and unseal {detail.needed} to restore quorum.
+        - &start "{start}, then run `vault operator unseal` against it, unless it has auto-unseal."
+    - *start
+  member-not-rejoined: >-
+    Compare the address of {member} in `vault operator raft list-peers` with its `cluster_addr`. Raft keeps the address that a node joined
+    with, so if they differ, make the node reachable at the listed one. Otherwise check that {leader-name} can connect to that port, and
+    read the log of {member}: it may be receiving a snapshot. Stop no other node until it has rejoined.
   unmonitored-member-down: >-
     Find {detail.id} with `vault operator raft list-peers`, start and unseal it if it is down, and make sure that the agent's configuration
     or discovery lists it.

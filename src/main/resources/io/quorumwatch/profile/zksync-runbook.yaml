@@ -1,5 +1,7 @@
 restarts: none
 
+diagnoses: [io.quorumwatch.profile.zksync.OlderDataDiagnosis]
+
 symptoms:
   progress: {conditions: [chain-unavailable], roles: [external, main]}
   # Only the main node causes these on other nodes.
@@ -26,7 +28,18 @@ causes:
     summary: "A component of the node is not running."
     when: [member-unready]
     explains: [chain-unavailable, component-stalled, sync-behind, leadership]
-    remedy: "Run `curl -s {url}` to see which component is not ready, then search the log of {member} for that component."
+    remedy:
+      - if: [detail.says]
+        step: >-
+          {member} reports: {detail.says}. Search its log for those components, and check what they depend on, such as Postgres for the
+          database. `curl -s {url}` shows their details.
+      - &unready "Run `curl -s {url}` to see which component is not ready, then search the log of {member} for that component."
+  node-data-outdated:
+    summary: "One node went back to an earlier block, while the chain and the other nodes did not."
+    explains: [node-rolled-back, sync-behind, member-unstable]
+    remedy: >-
+      Only {member} went back, so check whether its Postgres was restored from a dump or failed over to a lagging replica. Keep it out of the
+      load balancer until it has caught up.
   snapshot-recovery:
     summary: "The node is recovering from a snapshot."
     when: [member-booting]
@@ -54,8 +67,13 @@ causes:
     explains: [member-unstable]
     remedy: "Check that {member} can reach the main node, and check its Postgres and disk latency."
 remedies:
+  member-unready.first: *unready
   chain-unavailable: "GET /api/v1/clusters/{cluster}/components shows which components are not ready. A node that is missing there is unreachable."
-  component-affected: "Run `curl -s {url}` and read the details of the affected component."
+  component-affected.first: &affected "Run `curl -s {url}` and read the details of the affected component."
+  component-affected:
+    - if: [detail.says]
+      step: ["{member} reports: {detail.says}.", *affected]
+    - *affected
   batches-uncommitted: >-
     Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
     node. Otherwise check the main node's tree, eth_tx_aggregator and eth_tx_manager, its L1 endpoint and the balance of its operator accounts.
@@ -67,5 +85,9 @@ remedies:
     node. Otherwise check the chain's execution delay, then the main node's eth_tx_manager and the balance of its operator accounts.
   connection-pool-full: >-
     Look for slow or blocked queries of {member} in pg_stat_activity. Enlarge its pool only if they are fast and Postgres has connections to spare.
-  component-stalled: "Search the log of {member} for the stalled component, and check what it depends on: Postgres, the disk, the L1 endpoint or the main node."
+  component-stalled.first: &stalled "Search the log of {member} for the stalled component, and check what it depends on: Postgres, the disk, the L1 endpoint or the main node."
+  component-stalled:
+    - if: [detail.says]
+      step: ["{member} reports: {detail.says}.", *stalled]
+    - *stalled
   node-rolled-back: "Ask the chain's operator whether blocks were reverted. Check that {member} syncs again, and re-index anything that read the reverted blocks."

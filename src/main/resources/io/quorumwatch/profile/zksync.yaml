@@ -22,6 +22,7 @@ group-signals:
   sync-gap: [*detail]
   cursor-stalled-seconds: [*detail]
   rolled-back: [*detail]
+  rolled-back-alone: [*detail]
   block-age: [*detail]
   block-streak: [*detail]
   # The batch that is being built. Older releases have no state_keeper component.

@@ -16,6 +16,7 @@ causes:
           - *fence
           - Restore the `server.N` lines in its zoo.cfg, but leave it stopped until the other servers are healthy.
           - If all ran standalone, choose whose data to keep, and start every server on new directories with its own myid and a copy of that data.
+  file-descriptors-exhausted: {explains: [connections-rejected, file-descriptors-low]}
   disk-stalled: {when: [fsync-stalled]}
   digest-mismatch:
     summary: The data of a server differs from the leader's.
@@ -46,6 +47,8 @@ remedies:
         - If they are connected, check every transaction log disk with `df`, because a leader that cannot write steps down.
         - Do not restart any server, because that does not reconnect them.
   member-stopped:
+    - if: [detail.needed]
+      step: Start {detail.needed} to restore quorum. {start}.
     - if: [detail.voter=false]
       step: >-
         {member} is not a voter: it is an observer, or it was removed. If `zkCli.sh config` does not list it, it cannot start, so take it
@@ -56,6 +59,10 @@ remedies:
     quorum, so do not stop it unless `quorumwatch safe-to-restart` approves. If it has no process, {start}.
   member-frozen: >-
     {process-state}. A long garbage collection or swapping also stops a server, so check `vmstat 1`. If it does not resume, {restart}.
+  member-not-rejoined: >-
+    Check that new connections pass between {member} and the other servers on the election port and the quorum port, usually 3888 and 2888,
+    and that its `server.N` line has its present address everywhere. If so, read its log: it may be loading a snapshot. Stop no other
+    server, because it may not rejoin either.
   member-never-joined: Check that the file myid of {member} matches its `server.N` line, and that those lines are the same on every server.
   disk-stalled: >-
     Check the disk of the transaction log of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`). Do not restart other servers: {member} confirms

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.state.Link;
+import io.quorumwatch.testing.Seeds;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -15,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The table of network and disk causes, on seeded random histories of a cluster without a mesh. A follower's fault gets its own row, no other
- * member is blamed, no cause is very likely, and the fault is one incident that ends with the repair.
+ * member is blamed, no cause is very likely, and the fault is one incident that ends with the repair. In a mesh with two faults,
+ * the older one neither hides the newer one nor makes it certain.
  */
 @Tag("simulation")
 class ReplicationPromisesTest {
@@ -37,10 +41,12 @@ class ReplicationPromisesTest {
         }
     }
 
+    static LongStream seeds() {
+        return Seeds.first(4).asLongStream();
+    }
+
     static Stream<Arguments> histories() {
-        return LongStream.rangeClosed(1, Long.getLong("seeds", 4))
-                .boxed()
-                .flatMap(seed -> Stream.of(Fault.values()).map(fault -> Arguments.of(fault, seed)));
+        return seeds().boxed().flatMap(seed -> Stream.of(Fault.values()).map(fault -> Arguments.of(fault, seed)));
     }
 
     @ParameterizedTest
@@ -73,6 +79,53 @@ class ReplicationPromisesTest {
             assertThat(cause.likelihood()).isNotEqualTo(Likelihood.VERY_LIKELY);
             assertThat(cause.subjects()).allMatch(subject -> subject.contains(victim.name));
         });
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aChronicallySlowDiskDoesNotHideACutLink(long seed) {
+        Random random = new Random(seed * 7919);
+        MeshCluster cluster = new MeshCluster(random.nextBoolean() ? 3 : 5, random);
+        Link link = cluster.followerLinks().get(0);
+        String slow = link.ends().get(random.nextInt(2));
+        cluster.slowDisks.add(slow);
+        cluster.run(random.nextInt(60, 700));
+        cluster.cut.add(link);
+        cluster.run(random.nextInt(45, 90));
+
+        assertThat(cluster.activeCauses())
+                .extracting(cause -> cause.cause() + " " + cause.subjects())
+                .containsExactly("link-cut " + List.of(link.name()), "disk-slow " + List.of(slow));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void anOlderCutDoesNotMakeANewOneCertain(long seed) {
+        Random random = new Random(seed * 7919);
+        MeshCluster cluster = new MeshCluster(5, random);
+        List<Link> links = cluster.followerLinks();
+        cluster.run(random.nextInt(30, 60));
+        cluster.cut.add(links.get(0));
+        cluster.run(random.nextInt(45, 90));
+        if (seed % 2 == 0) {
+            cluster.cut.clear();
+        }
+        cluster.run(random.nextInt(100, 200));
+
+        Link newer = links.get(1);
+        cluster.cut.add(newer);
+        cluster.run(19);
+        assertThat(likelihoods(cluster, newer)).containsExactly(Likelihood.LIKELY);
+        cluster.run(30);
+        assertThat(likelihoods(cluster, newer)).containsExactly(Likelihood.VERY_LIKELY);
+    }
+
+    private static List<Likelihood> likelihoods(MeshCluster cluster, Link link) {
+        return cluster.activeCauses().stream()
+                .filter(cause ->
+                        cause.cause().equals("link-cut") && cause.subjects().contains(link.name()))
+                .map(RankedCause::likelihood)
+                .toList();
     }
 
     private static void inject(Fault fault, StarCluster cluster, StarCluster.Member victim, Random random) {

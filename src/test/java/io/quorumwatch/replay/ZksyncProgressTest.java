@@ -2,6 +2,7 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Topic;
 import io.vertx.core.json.JsonObject;
@@ -161,6 +162,26 @@ class ZksyncProgressTest {
         watch.agentRestarts();
         watchFor(200, "ready", () -> externalAt(block));
         assertOnly("node-rolled-back", "rolled back from block 60040 to " + (60_050 - depth));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, node-data-outdated, external", "5000, node-rolled-back, main"})
+    void aNodeIsBlamedOnlyIfItWentBackAlone(int reverted, String cause, String node) {
+        watchFor(40, "ready", () -> externalAt(block));
+        block -= reverted;
+        watchFor(200, "ready", () -> {
+            long height = block + reverted - 5000;
+            return externalAt(height)
+                    .put("sync_state", component("ready", Map.of("local_block", height, "main_node_block", block)));
+        });
+
+        RankedCause first = watch.incidents().get(watch.incidents().size() - 1).firstCause();
+        assertThat(first.cause()).isEqualTo(cause);
+        assertThat(first.subjects()).contains(node);
+        assertThat(watch.incidents().stream()
+                        .flatMap(incident -> incident.causes().stream())
+                        .anyMatch(each -> each.cause().equals("node-data-outdated")))
+                .isEqualTo(reverted == 0);
     }
 
     @Test

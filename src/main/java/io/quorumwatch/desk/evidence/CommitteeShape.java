@@ -2,97 +2,123 @@ package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.state.Link;
+import io.quorumwatch.state.Partitions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shape that a committee's bonds form, as the judge of {@code partition} tells it in its evidence.
+ * How the members of a consensus group are connected. The evidence of {@code partition} is decoded here, once.
  *
- * @param known whether it can be told at present
- * @param fragments the parts that are connected in themselves: their members where those are known, else their sizes; null when all are
- *     one
- * @param missingEdges the links that are missing between two members that answer, {@code a->b}
+ * @param known whether the condition can be evaluated at present
+ * @param missingLinks the links that are down between two responding members
  */
-public record CommitteeShape(boolean known, @Nullable String fragments, List<String> missingEdges) {
+public record CommitteeShape(boolean known, List<Link> missingLinks, Partitions partitions) {
 
     /**
-     * @param partition what the judge says last; null when it has said nothing
+     * Reads the forms that {@link #fragments} and {@link #missingEdges} return.
+     *
+     * @deprecated use the constructor with typed links and partitions
      */
+    @Deprecated
+    public CommitteeShape(boolean known, @Nullable String fragments, List<String> missingEdges) {
+        this(known, links(missingEdges), parse(fragments));
+    }
+
+    /** The shape in the latest verdict on {@code partition}, which is null before the first. */
     public static CommitteeShape of(@Nullable Verdict partition) {
         if (partition == null) {
-            return new CommitteeShape(false, null, List.of());
+            return new CommitteeShape(false, List.of(), Partitions.NONE);
         }
-        List<String> edges = partition.texts("missing_edges");
-        return new CommitteeShape(partition.state() != VerdictState.UNKNOWN, fragments(partition.evidence()), edges);
+        Partitions partitions = partition.evidence().get("fragment_members") instanceof Collection<?> groups
+                        && !groups.isEmpty()
+                ? Partitions.of(groups.stream().map(CommitteeShape::names).toList())
+                : parse(partition.text("fragments"));
+        return new CommitteeShape(
+                partition.state() != VerdictState.UNKNOWN, links(partition.texts("missing_edges")), partitions);
     }
 
-    private static @Nullable String fragments(Map<String, Object> evidence) {
-        return evidence.get("fragment_members") instanceof Collection<?> fragments
-                ? fragments.stream().map(CommitteeShape::names).collect(Collectors.joining(" | "))
-                : (String) evidence.get("fragments");
+    private static List<Link> links(List<String> names) {
+        return names.stream()
+                .flatMap(name -> Stream.ofNullable(Link.parse(name)))
+                .toList();
     }
 
-    private static String names(Object members) {
-        return members instanceof Collection<?> each
-                ? Fact.list(each.stream().map(Objects::toString).toList())
-                : members.toString();
+    private static List<String> names(Object group) {
+        return group instanceof Collection<?> members
+                ? members.stream().map(Objects::toString).toList()
+                : List.of(group.toString());
+    }
+
+    /** Verdicts and journals store sizes as {@code [2, 1]}. */
+    private static Partitions parse(@Nullable String fragments) {
+        if (fragments == null) {
+            return Partitions.NONE;
+        }
+        if (fragments.matches("\\[\\d+(, ?\\d+)*]")) {
+            String[] sizes = fragments.substring(1, fragments.length() - 1).split(", ?", -1);
+            return new Partitions(Stream.of(sizes).map(Integer::valueOf).toList(), List.of());
+        }
+        return Partitions.of(Stream.of(fragments.split(" \\| ", -1))
+                .map(group -> List.of(group.split(", ", -1)))
+                .toList());
     }
 
     /**
-     * The shape as of what the judge says next. A member that merely counts its bonds may count some that are none, so that no shape fits
-     * all counts: while something is missing still, the last one that could be told stands.
+     * The shape after the next verdict. A member that only counts its links may count dead ones, so that no shape fits all counts. The last
+     * known shape is then kept while the condition is active.
      */
     public CommitteeShape next(Verdict partition) {
         CommitteeShape next = of(partition);
-        boolean tells = next.fragments != null || !next.missingEdges.isEmpty();
-        return tells || !StandingVerdicts.stands(partition) ? next : this;
+        return next.isSplit() || !next.missingLinks.isEmpty() || !StandingVerdicts.stands(partition) ? next : this;
     }
 
-    /** Who is in which part; empty where only the sizes are known, or there is one part. */
+    public boolean isSplit() {
+        return partitions.isSplit();
+    }
+
+    /** The partitions for display; null if the group is not split. */
+    public @Nullable String fragments() {
+        return isSplit() ? partitions.describe() : null;
+    }
+
+    /** The names of the missing links. */
+    public List<String> missingEdges() {
+        return missingLinks.stream().map(Link::name).toList();
+    }
+
+    /** The members of each partition; empty if only the sizes are known, or the group is not split. */
     public List<List<String>> parts() {
-        return fragments == null || fragments.startsWith("[")
-                ? List.of()
-                : Stream.of(fragments.split(" \\| ", -1))
-                        .map(names -> List.of(names.split(", ", -1)))
-                        .toList();
+        return partitions.members();
     }
 
-    /**
-     * Into how many parts the bonds divide the committee without these members, each of whom has no bond; 1 where nobody else is apart.
-     *
-     * @param alone their names
-     */
+    /** The number of partitions without these members, none of which has a link; 1 if the group is not split. */
     public int partsWithout(Collection<String> alone) {
-        if (fragments == null) {
+        if (!isSplit()) {
             return 1;
         }
-        if (fragments.startsWith("[")) {
-            // Only the sizes are known, and each of them is a part by itself.
-            List<String> sizes = sizes(fragments);
-            int singles = Collections.frequency(sizes, "1");
-            return sizes.size() - singles + Math.max(0, singles - alone.size());
+        if (parts().isEmpty()) {
+            int singles = Collections.frequency(partitions.sizes(), 1);
+            return partitions.sizes().size() - Math.min(singles, alone.size());
         }
         return (int) parts().stream().filter(names -> !alone.containsAll(names)).count();
     }
 
     /** The only member that is apart from the others, which are connected; null if there is no such member, or its name is not known. */
     public @Nullable String cutOff() {
-        List<List<String>> parts = parts();
         List<List<String>> alone =
-                parts.stream().filter(part -> part.size() == 1).toList();
-        return parts.size() == 2 && alone.size() == 1 ? alone.get(0).get(0) : null;
+                parts().stream().filter(part -> part.size() == 1).toList();
+        return parts().size() == 2 && alone.size() == 1 ? alone.get(0).get(0) : null;
     }
 
     /** The most voters in one part; 0 if no parts are known. Where only sizes are known, every member counts as a voter. */
     public long largestPart(Collection<String> voters) {
-        if (fragments != null && fragments.startsWith("[")) {
-            return sizes(fragments).stream().mapToLong(Long::parseLong).max().orElse(0);
+        if (parts().isEmpty()) {
+            return partitions.sizes().stream().mapToInt(Integer::intValue).max().orElse(0);
         }
         return parts().stream()
                 .mapToLong(part -> part.stream().filter(voters::contains).count())
@@ -100,12 +126,7 @@ public record CommitteeShape(boolean known, @Nullable String fragments, List<Str
                 .orElse(0);
     }
 
-    private static List<String> sizes(String fragments) {
-        return List.of(fragments.replaceAll("[\\[\\] ]", "").split(",", -1));
-    }
-
-    /** Whether more is amiss than one link. */
     public boolean missesMoreThanOneLink() {
-        return fragments != null || missingEdges.size() > 1;
+        return isSplit() || missingLinks.size() > 1;
     }
 }

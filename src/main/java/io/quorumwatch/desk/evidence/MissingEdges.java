@@ -2,6 +2,7 @@ package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.state.Link;
 import io.quorumwatch.state.MemberHistory;
 import io.quorumwatch.state.MissingLinks;
 import java.time.Duration;
@@ -66,7 +67,7 @@ public final class MissingEdges {
     }
 
     private void notice(CommitteeShape shape, Instant at) {
-        if (shape.fragments() != null) {
+        if (shape.isSplit()) {
             theseSince = null;
             moreMissingAt = at;
         } else if (theseSince == null || !missing.equals(Set.copyOf(shape.missingEdges()))) {
@@ -155,8 +156,10 @@ public final class MissingEdges {
      * missing, too; where it comes and goes, for so long in all.
      */
     public boolean wouldOthersHaveFollowed(String edge, Duration pollEvery) {
+        Link link = Link.parse(edge);
         return lackedAt != null
-                && Set.of(edge.split("->", 2)).containsAll(ends)
+                && link != null
+                && link.ends().containsAll(ends)
                 && lackedFor.compareTo(followWithin(pollEvery)) >= 0;
     }
 

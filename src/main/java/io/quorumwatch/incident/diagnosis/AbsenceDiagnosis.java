@@ -18,14 +18,30 @@ import java.util.List;
 /** Processes that are not there: stopped, or never there. */
 final class AbsenceDiagnosis implements Diagnosis {
 
+    /** The signal by which a member reports that it is leaving its cluster on request. */
+    private static final String LEAVING = "leaving";
+
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (MemberCase member : file.members()) {
-            hypotheses.add(stopped(file, member, now));
+            hypotheses.add(hasLeft(member) ? left(member) : stopped(file, member, now));
             hypotheses.add(neverJoined(file, member, now));
         }
         return hypotheses;
+    }
+
+    /** A graceful leave begins some seconds before the process exits. Any response with an error is from a later process. */
+    private static boolean hasLeft(MemberCase member) {
+        return member.history().observed().signals().get(LEAVING) == 1
+                && !ProcessFacts.respondsWithError(member)
+                && !PeerFacts.backTo(member);
+    }
+
+    private static Hypothesis left(MemberCase member) {
+        Fact announced = Fact.observed(() -> member.name() + " announced a graceful leave");
+        return Hypothesis.proven(
+                Cause.MEMBER_STOPPED, member.name(), List.of(announced), () -> Step.of("member-stopped.left", member));
     }
 
     private static String howItIsGone(MemberCase member) {
@@ -105,14 +121,17 @@ final class AbsenceDiagnosis implements Diagnosis {
                 standIn
                         ? List.of(runsElsewhere(file, member))
                         : List.of(ProcessFacts.answersUnusably(member), runsElsewhere(file, member)),
-                () -> Step.of(
-                                removed == Truth.TRUE
-                                        ? "member-stopped.removed"
-                                        : kept || !member.everStarted() ? unconfirmed : Cause.MEMBER_STOPPED,
-                                member)
-                        .with("votes", file.state().membership().votes())
-                        .with("maybe_removed", removed == Truth.UNKNOWN)
-                        .with("voter", voter));
+                () -> QuorumFacts.withNeededVoters(
+                        Step.of(
+                                        removed == Truth.TRUE
+                                                ? "member-stopped.removed"
+                                                : kept || !member.everStarted() ? unconfirmed : Cause.MEMBER_STOPPED,
+                                        member)
+                                .with("votes", file.state().membership().votes())
+                                .with("maybe_removed", removed == Truth.UNKNOWN)
+                                .with("voter", voter),
+                        file,
+                        now));
     }
 
     private static Fact runsElsewhere(CaseFile file, MemberCase member) {

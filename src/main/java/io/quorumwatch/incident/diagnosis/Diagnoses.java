@@ -27,6 +27,7 @@ public final class Diagnoses {
             new GroupDiagnosis(),
             new MembershipDiagnosis(),
             new CertificateDiagnosis(),
+            new DescriptorDiagnosis(),
             new SightDiagnosis(),
             new StartDiagnosis(),
             new ClientCheckDiagnosis(),

@@ -8,11 +8,11 @@ import io.quorumwatch.desk.evidence.CommitteeShape;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.Link;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Whether single links between members are cut that are connected all the same, as far as those that answer show it. */
@@ -26,12 +26,12 @@ final class LinkDiagnosis {
         if (areSeveral(file, now)) {
             String down = "only these links between reachable members are down: " + Fact.list(shape.missingEdges());
             List<Fact> missing = List.of(Fact.observed(() -> down));
-            shape.missingEdges().forEach(link -> hypotheses.add(linkCut(file, link, missing, now)));
+            shape.missingLinks().forEach(link -> hypotheses.add(linkCut(file, link, missing, now)));
         } else {
             hypotheses.add(onlyLink(file, shape, now));
             boolean more = shape.missesMoreThanOneLink() || file.missingEdges().areSeveralOnPages();
             if (more && shape.known() && file.stands(Condition.PARTITION)) {
-                shape.missingEdges().forEach(link -> hypotheses.add(oneOfMore(link)));
+                shape.missingLinks().forEach(link -> hypotheses.add(oneOfMore(link)));
             }
         }
         return hypotheses;
@@ -40,32 +40,32 @@ final class LinkDiagnosis {
     /** Whether several links are missing, each by itself. */
     static boolean areSeveral(CaseFile file, Instant now) {
         return file.shape().known()
-                && file.shape().fragments() == null
+                && !file.shape().isSplit()
                 && file.stands(Condition.PARTITION)
                 && file.missingEdges()
                         .areSeveralByThemselves(file.plan().terms().pollEvery(), now);
     }
 
     /** A link that is still missing while others are, too: it is not over, and does not explain them. */
-    private static Hypothesis oneOfMore(String link) {
+    private static Hypothesis oneOfMore(Link link) {
         return new Hypothesis(
                 Cause.LINK_CUT,
-                link,
-                List.of(Fact.unknown(() -> "whether " + link + " is an independent failure")),
+                link.name(),
+                List.of(Fact.unknown(() -> "whether " + link.name() + " is an independent failure")),
                 List.of(),
                 List.of(Fact.observed(() -> "other links are also down")),
-                () -> Step.of(Cause.LINK_CUT).with("link", link));
+                () -> Step.of(Cause.LINK_CUT).with("link", link.name()));
     }
 
     private static Hypothesis onlyLink(CaseFile file, CommitteeShape shape, Instant now) {
-        List<String> edges = shape.missingEdges();
-        boolean parted = shape.fragments() != null;
+        List<Link> edges = shape.missingLinks();
+        boolean parted = shape.isSplit();
         boolean known = shape.known();
         boolean several = file.missingEdges().areSeveralOnPages();
         boolean one = edges.size() == 1 && !parted && !several && !isBack(file, edges.get(0));
         Fact edge = Fact.of(
                 Truth.seen(known, file.stands(Condition.PARTITION) && one),
-                () -> "exactly one link between reachable members is down: " + Fact.list(edges),
+                () -> "exactly one link between reachable members is down: " + Fact.list(shape.missingEdges()),
                 () -> edges.size() > 1 || several || parted
                         ? "more than one link is down"
                         : "no link is known to be down",
@@ -75,15 +75,15 @@ final class LinkDiagnosis {
                 () -> "the rest of the " + file.term("cluster") + " is connected",
                 () -> "the " + file.term("cluster") + " is partitioned",
                 () -> "whether the rest of the " + file.term("cluster") + " is connected");
-        String link = edges.size() == 1 ? edges.get(0) : null;
+        Link link = edges.size() == 1 ? edges.get(0) : null;
         List<Fact> required = new ArrayList<>(List.of(edge, connected));
         if (link != null) {
             required.add(Fact.of(
-                    file.missingEdges().isNoRemainder(link, now),
+                    file.missingEdges().isNoRemainder(link.name(), now),
                     () -> "no other link failed with it",
                     () -> "other links failed with it, and it may be the last to recover"));
             boolean alone = file.missingEdges()
-                    .wouldOthersHaveFollowed(link, file.plan().terms().pollEvery());
+                    .wouldOthersHaveFollowed(link.name(), file.plan().terms().pollEvery());
             required.add(Fact.of(
                     alone ? Truth.TRUE : Truth.UNKNOWN,
                     () -> "no other link of these members failed within the peer timeout",
@@ -94,7 +94,7 @@ final class LinkDiagnosis {
     }
 
     /** The link is cut if these are true; null while no single one is known to be missing. */
-    private static Hypothesis linkCut(CaseFile file, @Nullable String link, List<Fact> missing, Instant now) {
+    private static Hypothesis linkCut(CaseFile file, @Nullable Link link, List<Fact> missing, Instant now) {
         List<Fact> required = new ArrayList<>(missing);
         if (!wasThere(file, link)) {
             // What was missing from the first look on may never have been made.
@@ -106,26 +106,26 @@ final class LinkDiagnosis {
                 .forEach(required::add);
         return new Hypothesis(
                 Cause.LINK_CUT,
-                link,
+                link == null ? null : link.name(),
                 required,
                 List.of(Fact.of(
                         file.committee().stream().allMatch(MemberCase::answers),
                         () -> "both ends respond to scrapes",
                         () -> "not all members respond to scrapes")),
                 List.of(NetworkDiagnosis.startedSplit(file, now)),
-                () -> Step.of(Cause.LINK_CUT).with("link", link == null ? "the link" : link),
+                () -> Step.of(Cause.LINK_CUT).with("link", link == null ? "the link" : link.name()),
                 Hypothesis.Reach.NETWORK);
     }
 
     /** Whether both ends of the link have been seen with it. */
-    private static boolean wasThere(CaseFile file, @Nullable String link) {
+    private static boolean wasThere(CaseFile file, @Nullable Link link) {
         List<MemberCase> ends = ends(file, link);
         return ends.size() == 2
                 && ends.get(0).membership().wasBondedTo(ends.get(1).membership());
     }
 
     /** Whether both ends name it by now; a judge repeats its evidence every few seconds. */
-    private static boolean isBack(CaseFile file, String link) {
+    private static boolean isBack(CaseFile file, Link link) {
         List<MemberCase> ends = ends(file, link);
         return ends.size() == 2
                 && Boolean.TRUE.equals(ends.get(0).linkedTo(ends.get(1)))
@@ -133,10 +133,10 @@ final class LinkDiagnosis {
     }
 
     /** The members at the two ends of the link; fewer where they are not known. */
-    private static List<MemberCase> ends(CaseFile file, @Nullable String link) {
+    private static List<MemberCase> ends(CaseFile file, @Nullable Link link) {
         return link == null
                 ? List.of()
-                : Stream.of(link.split("->", 2))
+                : link.ends().stream()
                         .map(file::member)
                         .filter(Objects::nonNull)
                         .toList();

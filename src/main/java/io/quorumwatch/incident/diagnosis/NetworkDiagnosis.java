@@ -32,7 +32,7 @@ final class NetworkDiagnosis {
                 && file.missingEdges().areSeveralOnPages()
                 && file.missingEdges().isNoRemainder(edges.get(0), now);
         String alone = grows ? file.missingEdges().aloneOnPages() : null;
-        boolean parted = file.stands(Condition.PARTITION) && (fragments != null || alone != null);
+        boolean parted = file.stands(Condition.PARTITION) && (shape.isSplit() || alone != null);
         boolean inPart =
                 known && !linksOnly && file.stands(Condition.PARTITION) && !parted && (edges.size() > 1 || grows);
         // Where counts of bonds fit several shapes, what the sides do tells that there are two.

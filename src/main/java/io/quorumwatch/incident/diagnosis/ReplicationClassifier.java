@@ -9,6 +9,7 @@ import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.ReplicationFaults.Fault;
 import io.quorumwatch.state.LinkHistory;
+import io.quorumwatch.state.Partitions;
 import io.quorumwatch.state.Replication;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,10 +25,16 @@ final class ReplicationClassifier implements Diagnosis {
 
     /** The causes that a fault of the same member replaces. */
     private static final Map<String, Set<String>> RESEMBLES = Map.of(
-            Cause.DISK_STALLED, Set.of(Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED),
-            Cause.DISK_SLOW, Set.of(Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED),
-            Cause.LINK_FLAPPING, Set.of(Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED),
-            Cause.NETWORK_SLOW, Set.of(Cause.MEMBER_FROZEN));
+            Cause.DISK_STALLED,
+            Set.of(Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED),
+            Cause.DISK_SLOW,
+            Set.of(Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED),
+            Cause.LINK_FLAPPING,
+            Set.of(Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED),
+            Cause.ENTRIES_NOT_ARRIVING,
+            Set.of(Cause.MEMBER_FROZEN),
+            Cause.NETWORK_SLOW,
+            Set.of(Cause.MEMBER_FROZEN));
 
     private static final Set<String> LINKS_DOWN = Set.of(Cause.NETWORK_PARTITION, Cause.LINK_CUT, Cause.LINK_ONE_WAY);
 
@@ -54,11 +61,24 @@ final class ReplicationClassifier implements Diagnosis {
             hypotheses.addAll(LinkDiagnosis.cuts(file, now));
         }
         found.forEach(fault -> hypotheses.add(fault.hypothesis()));
-        List<LinkHistory> links = file.history().links();
-        if (!links.isEmpty() && links.stream().noneMatch(link -> link.failedForLong(now))) {
-            hypotheses.replaceAll(each -> LINKS_DOWN.contains(each.cause()) ? unproven(each) : each);
+        if (!file.history().links().isEmpty()) {
+            hypotheses.replaceAll(
+                    each -> LINKS_DOWN.contains(each.cause()) && !hasLasted(each, file, now) ? unproven(each) : each);
         }
         return hypotheses;
+    }
+
+    /** Whether every failed link that the hypothesis rests on has been down for long. Other links prove nothing about it. */
+    private static boolean hasLasted(Hypothesis hypothesis, CaseFile file, Instant now) {
+        String subject = hypothesis.subject();
+        Partitions partitions = file.shape().partitions();
+        List<LinkHistory> failed = file.history().links().stream()
+                .filter(link -> subject != null
+                        ? link.isNamed(subject)
+                        : partitions.members().isEmpty() || partitions.separates(link.link()))
+                .filter(link -> link.isDown() || link.failedForLong(now))
+                .toList();
+        return !failed.isEmpty() && failed.stream().allMatch(link -> link.failedForLong(now));
     }
 
     /** A flapping link begins in the same way. */
@@ -76,7 +96,7 @@ final class ReplicationClassifier implements Diagnosis {
             return slowerPeers(file, member);
         }
         List<Fault> replacing = LINKS_DOWN.contains(other.cause())
-                ? accountingFor(other, file)
+                ? accountingFor(other, file, now)
                 : faults.stream()
                         .filter(fault -> member != null && fault.isOf(member.name()))
                         .filter(fault ->
@@ -88,7 +108,7 @@ final class ReplicationClassifier implements Diagnosis {
     }
 
     /** The faults behind the lost links that the hypothesis is about; none if any of those links is left over. */
-    private List<Fault> accountingFor(Hypothesis other, CaseFile file) {
+    private List<Fault> accountingFor(Hypothesis other, CaseFile file, Instant now) {
         String subject = other.subject();
         List<Fault> candidates = faults.stream()
                 .filter(fault -> !fault.cause().equals(other.cause()))
@@ -99,7 +119,7 @@ final class ReplicationClassifier implements Diagnosis {
                     .filter(side ->
                             side.stream().anyMatch(name -> candidates.stream().noneMatch(fault -> fault.isOf(name))))
                     .count();
-            boolean named = !sides.isEmpty() || file.shape().fragments() == null;
+            boolean named = !sides.isEmpty() || !file.shape().isSplit();
             return subject == null && named && unexplained <= 1 ? candidates : List.of();
         }
         List<LinkHistory> links = file.history().links().stream()
@@ -107,22 +127,17 @@ final class ReplicationClassifier implements Diagnosis {
                 .toList();
         boolean complete = links.stream()
                 .filter(LinkHistory::isDown)
-                .allMatch(link -> candidates.stream().anyMatch(fault -> fault.affects(link)));
+                .allMatch(link -> candidates.stream().anyMatch(fault -> fault.accountsFor(link, now)));
         // Two sides are not partitioned while messages pass between them, whatever silences their other links.
         return candidates.stream()
                 .filter(fault -> links.stream()
-                        .filter(fault::affects)
+                        .filter(link -> fault.accountsFor(link, now))
                         .anyMatch(link -> complete
                                 || (subject == null
                                         && fault.cause().equals(Cause.LINK_ONE_WAY)
-                                        && crosses(link, sides))))
+                                        && sides.size() == 2
+                                        && file.shape().partitions().separates(link.link()))))
                 .toList();
-    }
-
-    private static boolean crosses(LinkHistory link, List<List<String>> sides) {
-        return sides.size() == 2
-                && sides.get(0).contains(link.first().name())
-                        != sides.get(0).contains(link.second().name());
     }
 
     /** One member's slow network raises the round-trip time of every peer. It has several slow links, while each peer has only one. */

@@ -15,6 +15,7 @@ import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.DiskSync;
 import io.quorumwatch.state.Episodes;
+import io.quorumwatch.state.Link;
 import io.quorumwatch.state.LinkHistory;
 import io.quorumwatch.state.MemberHistory;
 import java.time.Duration;
@@ -55,6 +56,12 @@ record ReplicationFaults(CaseFile file, Instant now) {
                     || isOf(other.first().name())
                     || isOf(other.second().name());
         }
+
+        /** A slow disk or a flapping network interrupts a link only briefly. One that stays down has a fault of its own. */
+        boolean accountsFor(LinkHistory other, Instant now) {
+            boolean brief = cause().equals(Cause.DISK_SLOW) || cause().equals(Cause.LINK_FLAPPING);
+            return affects(other) && !(brief && other.failedForLong(now));
+        }
     }
 
     List<Fault> all() {
@@ -67,6 +74,8 @@ record ReplicationFaults(CaseFile file, Instant now) {
                             disk(member),
                             flapping(member),
                             slowLink(member),
+                            onlyHeartbeats(member),
+                            leader == null ? null : notRejoined(member, leader),
                             leader == null ? null : stuck(member, leader),
                             leader == null ? null : forwardsNothing(member, leader))
                     .filter(Objects::nonNull)
@@ -166,6 +175,38 @@ record ReplicationFaults(CaseFile file, Instant now) {
         return of(Cause.NETWORK_SLOW, member, fact, false, Reach.NETWORK.during(losses));
     }
 
+    /** A follower keeps its leader and responds to it, and waits neither for its disk nor to apply entries, yet it gets none. */
+    private @Nullable Hypothesis onlyHeartbeats(MemberCase member) {
+        Instant since = member.stuckSince();
+        Signals signals = member.history().observed().signals();
+        boolean idle = signals.get(DiskSync.WAIT_SIGNAL) < MIN_STALL_SECONDS
+                && signals.get(Signal.APPLIED_INDEX) >= signals.get(Signal.COMMIT_INDEX);
+        boolean declared = file.runbook().cause(Cause.ENTRIES_NOT_ARRIVING) != null;
+        if (!declared
+                || since == null
+                || !idle
+                || !signals.isTrue(Signal.HEARS_LEADER)
+                || signals.isTrue(Signal.LEADS)) {
+            return null;
+        }
+        String fact = member.name() + " exchanges heartbeats with its " + file.term("leader")
+                + ", but has received no entries since " + Fact.time(since);
+        return of(Cause.ENTRIES_NOT_ARRIVING, member, fact, false, Reach.NETWORK);
+    }
+
+    /** Open connections survive a new firewall rule or an outdated address list, so such a fault first shows after a restart. */
+    private @Nullable Hypothesis notRejoined(MemberCase member, MemberCase leader) {
+        Instant since = member.history().awaitsLeaderSince();
+        if (since == null
+                || now.isBefore(since.plus(ProcessFacts.JOINS_WITHIN))
+                || file.state().topology() != Topology.LEADER) {
+            return null;
+        }
+        String fact = member.name() + " is running again, but has received no entries from " + leader.name() + " since "
+                + Fact.time(since);
+        return of(Cause.MEMBER_NOT_REJOINED, member, fact, false, Reach.ALL);
+    }
+
     /** It keeps its leader, or its followers, while its index stands still. No metric shows the disk, so the step tests it first. */
     private @Nullable Hypothesis stuck(MemberCase member, MemberCase leader) {
         Instant since = member.stuckSince();
@@ -234,7 +275,7 @@ record ReplicationFaults(CaseFile file, Instant now) {
                 Map.of("receiver", receiver, "fact", fact));
         return new Hypothesis(
                 Cause.LINK_ONE_WAY,
-                sender + "->" + receiver,
+                new Link(sender, receiver).name(),
                 facts(fact),
                 facts(proof),
                 List.of(),

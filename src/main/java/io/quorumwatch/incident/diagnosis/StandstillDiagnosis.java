@@ -46,7 +46,7 @@ final class StandstillDiagnosis implements Diagnosis {
                         : hung
                                 ? name + " responds, but its activity counters do not change"
                                 : name
-                                        + (member.look().reachesNobody()
+                                        + (member.history().outage().wasUnreachable()
                                                 ? " has been unreachable since "
                                                 : " has not responded since ")
                                         + time(member.outage().failsSoSince()),
@@ -79,21 +79,27 @@ final class StandstillDiagnosis implements Diagnosis {
                         worksOn(member),
                         ProcessFacts.answersUnusably(member),
                         answersItsPeers(file, member, now)),
-                () -> wake(member, tooEarly)
+                () -> wake(file, member, tooEarly)
                         .with("elected_externally", file.state().topology() == Topology.EXTERNAL));
     }
 
     /** A frozen process still accepts connections, unlike a flapping host, but a TLS timeout does not show whether it did. */
-    private static boolean mayFlap(MemberCase member, Instant now) {
+    private static boolean hostMayBeDown(MemberCase member) {
         URI url = member.member().metrics();
-        boolean accepts = !member.look().reachesNobody() && url != null && "http".equalsIgnoreCase(url.getScheme());
-        return member.look().isSilent()
-                && !accepts
-                && !member.history().interruptions().isLong(now);
+        boolean accepts =
+                !member.history().outage().wasUnreachable() && url != null && "http".equalsIgnoreCase(url.getScheme());
+        return member.look().isSilent() && !accepts;
     }
 
-    private static Step wake(MemberCase member, boolean tooEarly) {
-        if (member.look().reachesNobody()) {
+    private static boolean mayFlap(MemberCase member, Instant now) {
+        return hostMayBeDown(member) && !member.history().interruptions().isLong(now);
+    }
+
+    private static Step wake(CaseFile file, MemberCase member, boolean tooEarly) {
+        // A member also falls silent while the external store that elects its leader hangs, which its profile's step
+        // covers.
+        boolean external = file.state().topology() == Topology.EXTERNAL;
+        if (external ? member.history().outage().wasUnreachable() : hostMayBeDown(member)) {
             return Step.of("member-frozen.unreachable", member);
         }
         return Step.of(tooEarly ? "member-frozen.unconfirmed" : Cause.MEMBER_FROZEN, member);

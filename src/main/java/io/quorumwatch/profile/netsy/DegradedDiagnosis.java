@@ -42,6 +42,10 @@ public final class DegradedDiagnosis implements Diagnosis {
                     () -> node.name() + " has reported itself degraded since " + Fact.time(symptom.since()),
                     () -> node.name() + " no longer reports itself degraded"));
             proof.addAll(NodeDiagnosis.logged(node, "self-degraded"));
+            if (file.stands(Condition.PARTITION) && node.signal(Signal.BONDS) == 0) {
+                // A node that is cut off degrades itself, and would do so again after a restart.
+                proof.add(Fact.unknown(() -> "whether " + node.name() + " can reach the Primary"));
+            }
             hypotheses.add(new Hypothesis(
                     CAUSE,
                     node.name(),

@@ -18,6 +18,9 @@ final class RollbackHistory {
     private @Nullable String rollback;
     private Instant reportUntil = Instant.MIN;
 
+    /** The height before the latest rollback, if the main node still had it and no reorg was detected; otherwise NaN. */
+    private double intactHeight = Double.NaN;
+
     /** Describes a recent rollback; null if there was none. */
     @Nullable
     String update(NodeHealth health, Instant now) {
@@ -25,6 +28,8 @@ final class RollbackHistory {
         double batchDrop = batch - health.openBatch();
         if (drop > 0 && (reorgDetected || (Double.isNaN(batchDrop) ? drop > RESTART_BLOCKS : batchDrop > 1))) {
             report("rolled back from block " + (long) block + " to " + (long) health.block(), now);
+            boolean intact = !reorgDetected && health.detail(NodeHealth.SYNC, "main_node_block") >= block;
+            intactHeight = intact ? block : Double.NaN;
         }
         if (!Double.isNaN(health.block())) {
             block = health.block();
@@ -33,6 +38,14 @@ final class RollbackHistory {
         }
         reorgDetected |= health.isAffected(NodeHealth.REORG_DETECTOR);
         return now.isBefore(reportUntil) ? rollback : null;
+    }
+
+    /** Whether the main node and this peer have both kept the blocks that this node lost. */
+    boolean lostBlocksKeptBy(RollbackHistory peer, Instant now) {
+        return now.isBefore(reportUntil)
+                && !now.isBefore(peer.reportUntil)
+                && !peer.reorgDetected
+                && peer.block >= intactHeight;
     }
 
     void report(String text, Instant at) {

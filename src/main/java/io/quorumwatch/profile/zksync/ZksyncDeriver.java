@@ -118,6 +118,11 @@ public final class ZksyncDeriver implements Deriver {
                 "cursor-stalled-seconds",
                 stalls.isEmpty() ? 0 : age(stalls.get(0).since(), now));
         signals.set("rolled-back", rollback == null ? 0 : 1);
+        boolean alone = rollback != null
+                && nodes.values().stream()
+                        .filter(peer -> !peer.scrapedAt.isBefore(now.minus(stale)))
+                        .anyMatch(peer -> node.rollbacks.lostBlocksKeptBy(peer.rollbacks, now));
+        signals.set(OlderDataDiagnosis.SIGNAL, alone ? 1 : 0);
         signals.set("block-age", Double.isNaN(node.head) ? Double.NaN : age(lastBlockAt, now));
         signals.set("block-streak", node.streak);
         details.put(look.member().name(), new DetailBoard.MemberDetails(health.export(), null, Stream::empty));

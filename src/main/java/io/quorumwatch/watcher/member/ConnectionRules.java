@@ -3,11 +3,13 @@ package io.quorumwatch.watcher.member;
 import static io.quorumwatch.catalogue.Condition.CERTIFICATE_EXPIRING;
 import static io.quorumwatch.catalogue.Condition.CONNECTIONS_FAILING;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.Evidence;
@@ -52,17 +54,24 @@ final class ConnectionRules {
         Connection connection = reading.status().connection();
         ScrapeFailure failure = connection == null ? null : connection.failure();
         double headroom = reading.signals().get(Signal.CONNECTION_HEADROOM);
+        boolean failing = failure != null || headroom <= 0;
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
                 .with("failure", failure == null ? null : failure.word())
                 .with("error", connection == null ? null : connection.error())
+                .with("accepting", (connection != null && !failing) ? true : null)
+                .with("unanswered", (connection != null && isUnanswered(connection, reading)) ? true : null)
                 .number("connection_headroom", headroom)
                 .get();
-        findings.reportSeen(
-                failure != null || headroom <= 0,
-                CONNECTIONS_FAILING,
-                reading.member(),
-                reading.answeredAt(),
-                evidence);
+        findings.reportSeen(failing, CONNECTIONS_FAILING, reading.member(), reading.answeredAt(), evidence);
+    }
+
+    /** The kernel queues connections that a process cannot accept, so they hang. A rejected certificate or client fails at once. */
+    private static boolean isUnanswered(Connection connection, MemberReading reading) {
+        return connection.failure() == ScrapeFailure.TIMEOUT
+                || (connection.failure() == ScrapeFailure.TLS
+                        && TlsFault.of(connection.failure(), connection.error()) == null
+                        && reading.status().checks().stream()
+                                .anyMatch(check -> check.outcome() == ClientCheck.Outcome.TIMED_OUT));
     }
 
     /** The member's certificate comes first, because its expiry stops clients. The agent's own only stops monitoring, and only warns. */

@@ -8,6 +8,7 @@
 .exceeded: more has failed than the window covers
 .hidden: its peers still reach it
 .inferred: no metric proves it
+.left: it left gracefully
 .limit: the agent has reached its member limit
 .member: only some members are affected
 .moved: its peers still reach it
@@ -28,6 +29,9 @@
 .unreachable: it does not respond at all
 
 # By the detail in its `if` or `unless`.
+"accepting": new connections succeed again
+"needed": the quorum needs it
+"unanswered": new connections hang
 "cut_off": one member is cut off
 "majority": one side has a majority
 "link": only one link is affected
@@ -35,5 +39,5 @@
 "failure: tls": the TLS handshake fails
 "has_room": space has been freed
 "maybe_removed": it may have been removed
-"says": the warning comes from a log
+"says": the member reports a reason
 "votes: 2": there are two voters

@@ -79,6 +79,12 @@ causes:
     remedy: >-
       Renew the expired certificate of {member}. Do not restart any member until then, because it could not reconnect.
       Afterwards {certificate}.
+  file-descriptors-exhausted:
+    summary: A member's own metrics show that it has run out of file descriptors, so it accepts no new connections.
+    explains: [connections-failing, client-check-failing, member-not-serving]
+    remedy: >-
+      {member} has reached its file descriptor limit. Close the clients that leak connections (`ss -tn` on {host}), or raise the limit:
+      with `prlimit` for the running process, and with LimitNOFILE for its next start.
   wrong-group:
     summary: A member belongs to a different {term:cluster} than its peers.
     explains: [member-booting, connectivity, leadership, history, progress, rounds]
@@ -100,7 +106,10 @@ causes:
   member-stopped:
     summary: A member's port refuses connections and its peers have lost it.
     explains: [member-down, connections-failing, split-brain-risk, connectivity, leadership, progress, rounds]
-    remedy: "{start}."
+    remedy:
+      - if: [detail.needed]
+        step: Start {detail.needed} to restore quorum. {start}.
+      - "{start}."
   disk-stalled:
     summary: A member responds to scrapes, but no write to its log completes.
     explains: [fsync-slow, proposals-failing, connectivity, leadership, progress]
@@ -169,7 +178,8 @@ causes:
     explains: [connectivity, leadership, history, progress, rounds]
     remedy: >-
       Messages from {member} do not reach {detail.receiver}. Check the firewall rules for the peer port on both hosts, inbound and outbound,
-      and connect to that port from each to the other. A ping can succeed while the port is blocked.
+      and connect to that port from each to the other. A ping can succeed while the port is blocked. If either has moved, check its address
+      in the member list.
   link-flapping:
     summary: The network of a member, or one link, keeps failing and returning.
     explains: [member-down, member-degraded, connections-failing, proposals-failing, peer-round-trip-slow, connectivity, leadership, history, progress, rounds]
@@ -179,6 +189,13 @@ causes:
           - Check the network between the two ends of {detail.link} for packet loss and changing routes (`mtr`).
           - &unstable Do not restart other members until it is stable.
       - step: ["Check the network of {member} on {host}: link resets (`ip -s link`, `dmesg | tail`) and packet loss (`mtr`).", *unstable]
+  member-not-rejoined:
+    summary: A member is running again after a restart, but receives nothing from the {term:leader}.
+    explains: [client-check-failing, connectivity, progress]
+    remedy: >-
+      Check that the {term:cluster}'s member list has the present address of {member}, and that new connections pass between its peer port and
+      that of {leader-name}, in both directions. If so, read its log: it may be loading a snapshot, or failing TLS. Stop no other {term:member}
+      until it has rejoined.
   member-starved:
     summary: A member is running but responds late or intermittently.
     explains: [member-down, member-degraded, connections-failing, resources-outside-baseline, connectivity, leadership, history, progress, rounds]
@@ -253,6 +270,9 @@ remedies:
   member-stopped.removed: >-
     {member} is no longer in the {term:cluster}. If it failed, add it again or replace it. To accept the smaller {term:cluster}, take it out of
     the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
+  member-stopped.left: >-
+    {member} left the {term:cluster} gracefully, as it does for an upgrade. Start it again with its data, and stop no other {term:member} until
+    it is a voter again. If it was retired, take it out of the agent's configuration or, if it was discovered, lower the parameter committee-size.
   member-stopped.unlisted: >-
     {member} is not running, and is not a voter of the {term:cluster}. If it is new, start it. If it failed and was removed, bring it back
     or replace it. To accept the smaller {term:cluster}, set the parameter committee-size to {detail.votes}.
@@ -261,10 +281,11 @@ remedies:
     If that lasts, check that it has a {term:leader} and kept its data.
   disk-stalled.inferred: >-
     Check whether the disk of {member} on {host} has space and completes writes (`df`, `iostat -x 1 5`, `dmesg | tail`). If so, check for overload,
-    for anything else that writes wait for, and that the {term:leader} and its {term:followers} reach each other's peer ports. A restart does not help while a disk hangs.
+    for anything else that writes wait for, and that the {term:leader} and its {term:followers} reach each other's peer ports, also with large
+    packets (`ping -c 3 -M do -s 1472 {host}`). A restart does not help while a disk hangs.
   network-partition.inferred: >-
     {detail.follower} receives nothing. Connect from its host to the replication port of its {term:leader}. If that fails, check the network between them. If it
-    works, the sending or receiving process hangs: check `ps -eo stat,args` on both hosts.
+    works, large packets are dropped (`ping -c 3 -M do -s 1472 {host}`), or the sending or receiving process hangs: check `ps -eo stat,args` on both hosts.
   link-one-way.inferred: >-
     {detail.fact}. Connect from {host} to the peer port of {detail.receiver}. If that fails, check the firewall rules on both hosts. If it works,
     read the logs of both for gossip and TLS errors.
@@ -274,7 +295,9 @@ remedies:
   member-stopped.recovered: If the stop was not planned, {exit-log}.
   member-frozen.unreachable:
     - {if: [split-brain-risk], step: *fence}
-    - Run `ping -c 3 {host}`. If there is no reply, the host of {member} is down or cut off, so check its console.
+    - >-
+      Run `ping -c 3 {host}`. If there is no reply, the host of {member} is down or cut off, so check its console. If it replies,
+      {process-state}.
   member-frozen.unconfirmed:
     - {if: [split-brain-risk], step: *fence}
     - "{process-state}. Do not restart it while its peers still have {term:links} to it."
@@ -296,7 +319,14 @@ remedies:
   unknown.tls: "{certificate}. If it is valid, check `ca-file`, `cert-file` and `server-name` under `tls` in the agent's configuration."
   unknown.bad-response: To see what is wrong with the response, {inspect}.
   unknown.moved: Correct the address of {member} in the agent's configuration (now {url}). Its peers reach it, so it is running.
-  unknown.unreachable: "{member} is still not responding and may be starting. {log:error|warn|tls|certificate}."
+  unknown.unreachable:
+    - if: [quorum-lost]
+      step:
+        - Bring {member} back with its data.
+        - &host >-
+          Run `ping -c 3 {host}`. If there is no reply, the host is off or rebooting, so check its console. If it replies, {member} may be
+          starting: check that it runs, and read the end of its log.
+    - step: ["{member} is still not responding.", *host]
   unknown.not-serving:
     - if: [detail.reason=cut-off]
       step: Check the network between {member} and {leader-name} in both directions (ping, firewall rules, peer certificates).
@@ -350,6 +380,12 @@ remedies:
       The {detail.check} check through {member} used to pass, and now fails: "{detail.error}". Clients may be affected too, so test one.
       Then check for expired credentials, and for recent changes to access rules and connection limits.
   connections-failing:
+    - if: [detail.accepting]
+      step: New connections to {member} succeed again. Wait for the condition to clear.
+    - if: [detail.unanswered]
+      step: >-
+        New connections to {member} hang, as they do at its file descriptor limit. On {host}, compare `ls /proc/PID/fd | wc -l` with
+        /proc/PID/limits. At the limit, close the clients that leak connections (`ss -tn`) or raise LimitNOFILE. Otherwise check the firewall.
     - if: [detail.failure=tls]
       step: New TLS connections fail. {certificate}.
     - if: [detail.failure=dns]

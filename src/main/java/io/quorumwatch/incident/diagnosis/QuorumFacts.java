@@ -1,0 +1,56 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
+import java.time.Instant;
+import java.util.List;
+
+/** What it takes to restore a quorum that stopped voters have cost. */
+final class QuorumFacts {
+
+    private QuorumFacts() {}
+
+    /** Adds the detail {@code needed}, which names the voters to start, if the step's member is among them. */
+    static Step withNeededVoters(Step step, CaseFile file, Instant now) {
+        var membership = file.state().membership();
+        if (file.state().topology() == Topology.EXTERNAL
+                || file.plan().timing(Condition.QUORUM_LOST) == null
+                || membership.votes() < 2) {
+            return step;
+        }
+        List<MemberCase> missing = file.committee().stream()
+                .filter(member -> membership.voters().contains(member.name()))
+                .filter(member -> member.looked() && !member.answers() && !PeerFacts.keptTo(file, member, now))
+                .toList();
+        List<String> stopped = missing.stream()
+                .filter(member -> ProcessFacts.isGone(file, member))
+                .map(MemberCase::name)
+                .sorted()
+                .toList();
+        int spare = membership.votes() - membership.majority();
+        // A voter that only the agent cannot reach still votes.
+        boolean lost = stopped.size() > spare || file.stands(Condition.QUORUM_LOST);
+        int needed = missing.size() - spare;
+        return lost && needed > 0 && needed <= stopped.size() && stopped.contains(step.member())
+                ? step.with("needed", choice(needed, stopped))
+                : step;
+    }
+
+    private static String choice(int needed, List<String> stopped) {
+        if (stopped.size() == 1) {
+            return stopped.get(0);
+        }
+        String others = Fact.list(stopped.subList(0, stopped.size() - 1));
+        String last = stopped.get(stopped.size() - 1);
+        if (needed == stopped.size()) {
+            return others + " and " + last;
+        }
+        return stopped.size() == 2
+                ? "either " + others + " or " + last
+                : "any " + needed + " of " + others + " and " + last;
+    }
+}
