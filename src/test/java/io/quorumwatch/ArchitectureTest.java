@@ -86,7 +86,18 @@ class ArchitectureTest {
         onlyKnows(
                 "fleet", "bus", "catalogue", "config", "health", "incident.journal", "source", "state", "time", "disk");
         onlyKnows("maintenance", "config", "disk", "fleet.transport", "health.restart", "state", "time");
-        onlyKnows("notify", "bus", "catalogue", "client", "config", "health", "incident.journal", "disk", "time");
+        onlyKnows(
+                "notify",
+                "bus",
+                "catalogue",
+                "client",
+                "config",
+                "health",
+                "incident.journal",
+                "incident.summary",
+                "state",
+                "disk",
+                "time");
         onlyKnows("state", "bus", "catalogue", "config", "time");
         onlyKnows("judge", "state", "bus", "catalogue", "config", "time");
         onlyKnows("watcher", "judge", "profile.concern", "state", "bus", "catalogue", "config", "time");
@@ -137,7 +148,7 @@ class ArchitectureTest {
     /** The API packages also hold internals, so each new public type must be classified on purpose. */
     @Test
     void noTypeJoinsTheApiByAccident() throws IOException {
-        Set<String> supported = Set.of("AgentOptions", "ClientCheck");
+        Set<String> supported = Set.of("AgentOptions", "ClientCheck", "Durations");
         Set<String> internal = Set.of(
                 "AllowedHosts",
                 "GuardConfig",
@@ -146,6 +157,7 @@ class ArchitectureTest {
                 "MemberLists",
                 "PeerUrls",
                 "Pod",
+                "Prose",
                 "Texts",
                 "TlsFault");
         try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {

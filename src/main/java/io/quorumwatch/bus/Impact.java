@@ -6,13 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an incident means for clients.
  *
  * @param members the reason of each member that does not serve, by name; {@code unknown} if that cannot be told
+ * @param voters null if the cluster needs no majority of its members, if the state of a voter is not known, and from an older agent
  */
-public record Impact(Service service, Map<String, String> members) {
+public record Impact(
+        Service service,
+        Map<String, String> members,
+        @Nullable Voters voters) {
 
     private static final int MAX_NAMED = 5;
 
@@ -30,8 +35,16 @@ public record Impact(Service service, Map<String, String> members) {
         }
     }
 
+    /** How many voters there are, how many of them are not down, and how many a quorum needs. */
+    public record Voters(int total, int up, int quorum) {}
+
     public Impact {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+    }
+
+    /** An impact without a count of voters. */
+    public Impact(Service service, Map<String, String> members) {
+        this(service, members, null);
     }
 
     /** For example, "kv is serving. Not serving: m1 (cut off). The agent cannot see m2." */

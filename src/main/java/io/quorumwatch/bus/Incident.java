@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param causes its causes, the likeliest first, then those that are over; never empty: the last resort is {@link RankedCause#UNKNOWN}
  * @param resolution why it was resolved; null while it is open, and when an older agent resolved it
  * @param impact what it means for clients; null once it is resolved, for the agent's own incidents, and from an older agent
+ * @param durations how long the cluster was affected until {@code at}; null for the agent's own incidents, and from an older agent
  */
 public record Incident(
         String watched,
@@ -35,7 +36,8 @@ public record Incident(
         List<IncidentCondition> conditions,
         List<RankedCause> causes,
         @Nullable Resolution resolution,
-        @Nullable Impact impact)
+        @Nullable Impact impact,
+        @Nullable Durations durations)
         implements BusMessage {
 
     private static final DateTimeFormatter ID_TIME =
@@ -44,6 +46,22 @@ public record Incident(
     public Incident {
         conditions = List.copyOf(conditions);
         causes = List.copyOf(causes);
+    }
+
+    /** An incident without durations. */
+    public Incident(
+            String watched,
+            String id,
+            IncidentState state,
+            Instant at,
+            Instant openedAt,
+            @Nullable Instant resolvedAt,
+            Severity severity,
+            List<IncidentCondition> conditions,
+            List<RankedCause> causes,
+            @Nullable Resolution resolution,
+            @Nullable Impact impact) {
+        this(watched, id, state, at, openedAt, resolvedAt, severity, conditions, causes, resolution, impact, null);
     }
 
     /** An incident without an impact. */
@@ -78,7 +96,18 @@ public record Incident(
     /** The same, with something else having just happened to it. */
     public Incident in(IncidentState happened) {
         return new Incident(
-                watched, id, happened, at, openedAt, resolvedAt, severity, conditions, causes, resolution, impact);
+                watched,
+                id,
+                happened,
+                at,
+                openedAt,
+                resolvedAt,
+                severity,
+                conditions,
+                causes,
+                resolution,
+                impact,
+                durations);
     }
 
     /** Returns this incident resolved because its cluster was removed. */
@@ -98,19 +127,43 @@ public record Incident(
                 severity,
                 conditions.stream().map(IncidentCondition::calmed).toList(),
                 causes,
-                reason);
+                reason,
+                null,
+                durations);
     }
 
     /** Returns this incident under its cluster's new name. The id stays. */
     public Incident renamed(String cluster) {
         return new Incident(
-                cluster, id, state, at, openedAt, resolvedAt, severity, conditions, causes, resolution, impact);
+                cluster,
+                id,
+                state,
+                at,
+                openedAt,
+                resolvedAt,
+                severity,
+                conditions,
+                causes,
+                resolution,
+                impact,
+                durations);
     }
 
     /** Returns this incident with other causes. */
     public Incident withCauses(List<RankedCause> ranked) {
         return new Incident(
-                watched, id, state, at, openedAt, resolvedAt, severity, conditions, ranked, resolution, impact);
+                watched,
+                id,
+                state,
+                at,
+                openedAt,
+                resolvedAt,
+                severity,
+                conditions,
+                ranked,
+                resolution,
+                impact,
+                durations);
     }
 
     /** Returns the id of an incident that opens at this time. */

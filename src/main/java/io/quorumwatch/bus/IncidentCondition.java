@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param firing whether it fires at present
  * @param heldBackBy why nobody is told of it by itself while it fires; null when people are
  * @param flapping whether it returned soon after it cleared; it then keeps firing until it has been stable
+ * @param recovering whether it is no longer observed, and fires only until its recovery is certain
  */
 public record IncidentCondition(
         String condition,
@@ -21,7 +22,20 @@ public record IncidentCondition(
         Instant since,
         boolean firing,
         @Nullable HeldBackBy heldBackBy,
-        boolean flapping) {
+        boolean flapping,
+        boolean recovering) {
+
+    /** A condition that is not recovering. */
+    public IncidentCondition(
+            String condition,
+            @Nullable String subject,
+            Severity severity,
+            Instant since,
+            boolean firing,
+            @Nullable HeldBackBy heldBackBy,
+            boolean flapping) {
+        this(condition, subject, severity, since, firing, heldBackBy, flapping, false);
+    }
 
     /** A condition that is not flapping. */
     public IncidentCondition(

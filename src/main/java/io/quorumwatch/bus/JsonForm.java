@@ -33,9 +33,10 @@ import org.jspecify.annotations.Nullable;
  *     name: status, reason (left out when ready), since, age_ms (at generated_at), critical, details (left out when empty)</td></tr>
  * <tr><td>{@link LogEvent}</td><td>kind ("event"), at, read_at, watched, member, role, event (its {@link LogEvent#name()}), fields (an
  *     object), line</td></tr>
- * <tr><td>{@link Incident}</td><td>kind ("incident"), at, watched, id, state, opened_at, resolved_at, resolution, impact (service, members; or null), severity, conditions (keys, the loudest
- *     first, each once), findings (condition, subject, severity, since, firing, flapping, held_back_by: its {@link HeldBackBy#word()}, or null),
- *     causes (cause, likelihood, subjects, for, against, unknown, next)</td></tr>
+ * <tr><td>{@link Incident}</td><td>kind ("incident"), at, watched, id, state, opened_at, resolved_at, resolution, impact (service, members, voters; or null),
+ *     durations (down_ms, degraded_ms; or null), severity, conditions (keys, the loudest
+ *     first, each once), findings (condition, subject, severity, since, firing, flapping, recovering, held_back_by: its {@link HeldBackBy#word()}, or null),
+ *     causes (cause, likelihood, subjects, for, against, unknown, next, explains, recovered, headline, disruptive, alternative)</td></tr>
  * <tr><td>{@link AgentDoubt}</td><td>kind ("doubt"), at, until, pages_after, reason, lost_ms</td></tr>
  * </table>
  */

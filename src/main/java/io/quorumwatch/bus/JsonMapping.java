@@ -76,6 +76,10 @@ final class JsonMapping {
         /** Missing in messages from older agents. */
         @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean flapping();
+
+        /** Missing in messages from older agents. */
+        @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean recovering();
     }
 
     interface EventNames {
@@ -90,6 +94,14 @@ final class JsonMapping {
         /** Missing in messages from older agents. */
         @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean recovered();
+
+        /** Missing in messages from older agents. */
+        @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean disruptive();
+
+        /** Missing in messages from older agents. */
+        @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean alternative();
     }
 
     private static <T> JsonSerializer<T> writing(Function<T, @Nullable Object> form) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.bus;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One cause of an incident, as the runbook ranks it on what is known.
@@ -14,6 +15,9 @@ import java.util.List;
  * @param next the next command or step, with the cluster's own names filled in
  * @param explains the keys of the incident's conditions that it explains, sorted
  * @param recovered whether the fault has ended; the cause stays listed so that the incident keeps its root cause
+ * @param headline the cause as part of a sentence, such as "etcd-2 has stopped"; null if no cause is known, and from an older agent
+ * @param disruptive whether the next step stops a member that serves, or can lose data
+ * @param alternative whether it is only another possible explanation of what a cause before it explains
  */
 public record RankedCause(
         String cause,
@@ -24,7 +28,10 @@ public record RankedCause(
         List<String> unknown,
         String next,
         List<String> explains,
-        boolean recovered) {
+        boolean recovered,
+        @Nullable String headline,
+        boolean disruptive,
+        boolean alternative) {
 
     /** The key of the honest answer. */
     public static final String UNKNOWN = "unknown";
@@ -37,6 +44,20 @@ public record RankedCause(
         explains = List.copyOf(explains);
     }
 
+    /** A cause without a headline, whose step is not disruptive. */
+    public RankedCause(
+            String cause,
+            Likelihood likelihood,
+            List<String> subjects,
+            List<String> supporting,
+            List<String> against,
+            List<String> unknown,
+            String next,
+            List<String> explains,
+            boolean recovered) {
+        this(cause, likelihood, subjects, supporting, against, unknown, next, explains, recovered, null, false, false);
+    }
+
     /** An active cause that is not linked to conditions. */
     public RankedCause(
             String cause,
@@ -47,5 +68,22 @@ public record RankedCause(
             List<String> unknown,
             String next) {
         this(cause, likelihood, subjects, supporting, against, unknown, next, List.of(), false);
+    }
+
+    /** Returns this cause with another step. */
+    public RankedCause withNext(String step, boolean isDisruptive) {
+        return new RankedCause(
+                cause,
+                likelihood,
+                subjects,
+                supporting,
+                against,
+                unknown,
+                step,
+                explains,
+                recovered,
+                headline,
+                isDisruptive,
+                alternative);
     }
 }

@@ -48,6 +48,9 @@ record IncidentText(PrintWriter out, Colour colour) {
         out.println("  cluster   " + incident.path("watched").asText());
         out.println("  severity  " + colour.of(incident.path("severity").asText()));
         impact("  impact    ", incident);
+        if (incident.hasNonNull("resolved_at") && incident.has("summary")) {
+            out.println("  summary   " + incident.path("summary").asText());
+        }
         JsonNode resolved = incident.path("resolved_at");
         out.println("  opened    " + incident.path("opened_at").asText()
                 + (resolved.isNull() ? ", still open" : ", resolved " + resolved.asText())

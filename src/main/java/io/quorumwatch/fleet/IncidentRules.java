@@ -174,7 +174,8 @@ final class IncidentRules {
                         .toList(),
                 List.copyOf(causes.values()),
                 null,
-                content.impact());
+                content.impact(),
+                content.durations());
     }
 
     private static boolean exceeds(Incident one, Incident other) {
@@ -212,7 +213,8 @@ final class IncidentRules {
                 incident.severity(),
                 Optional.ofNullable(incident.impact()),
                 firing(incident)
-                        .map(each -> Arrays.asList(each.topic(), each.severity(), each.heldBackBy(), each.flapping()))
+                        .map(each -> Arrays.asList(
+                                each.topic(), each.severity(), each.heldBackBy(), each.flapping(), each.recovering()))
                         .collect(Collectors.toSet()),
                 incident.causes().stream()
                         .map(each -> List.of(
@@ -232,7 +234,8 @@ final class IncidentRules {
                 content.conditions(),
                 content.causes(),
                 null,
-                content.impact());
+                content.impact(),
+                content.durations());
     }
 
     /** Times identify changes, so they must survive JSON and increase even if the agents' clocks differ. */

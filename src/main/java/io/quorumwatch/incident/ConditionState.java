@@ -147,6 +147,7 @@ final class ConditionState {
                 since,
                 firing,
                 planned ? HeldBackBy.PLANNED_WORK : heldBackBy,
-                flapping);
+                flapping,
+                firing && (!active || lastFiring.recovering()));
     }
 }

@@ -1,14 +1,12 @@
 package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RoundFigures;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.diagnosis.CauseFinder;
 import java.time.Instant;
 
@@ -21,22 +19,14 @@ record ImminentConditions(CaseFile file, CauseFinder finder) {
                 || file.verdicts().pending().stream()
                         .anyMatch(verdict -> verdict.severity() != Severity.INFO
                                 && file.plan().firesBy(verdict, now.plus(Timing.SOON))
-                                && isExplained(incident, verdict.condition()));
-    }
-
-    private boolean isExplained(Incident incident, String condition) {
-        return incident.causes().stream()
-                .filter(cause -> cause.equals(incident.firstCause()) || cause.likelihood() == Likelihood.VERY_LIKELY)
-                .anyMatch(cause -> finder.explains(cause, condition));
+                                && finder.expects(verdict.condition()));
     }
 
     /** A round stall has no pending period, so it is imminent if no round was finalized since the fault began. */
     private boolean awaitsRound(Incident incident, Instant now) {
         Verdict stall = file.verdicts().of(Condition.ROUND_STALL, null);
         RoundFigures rounds = stall == null ? null : RoundFigures.of(stall.evidence());
-        boolean mayStall = incident.causes().stream()
-                .anyMatch(cause -> finder.explains(cause, Condition.ROUND_STALL.key())
-                        || cause.cause().equals(Cause.WATCHER_CUT_OFF));
+        boolean mayStall = finder.mayStallRounds();
         if (rounds == null || !mayStall) {
             return false;
         }

@@ -3,11 +3,13 @@ package io.quorumwatch.incident;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Serving;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Derives an incident's {@link Impact}. It states the cluster's {@link Service}, unless a condition adds an outage of its own. */
 final class ImpactRule {
@@ -38,9 +41,28 @@ final class ImpactRule {
             }
         }
         Impact.Service service = service(state.plan(), state.service(now), readiness);
+        Impact.Voters voters = voters(state, now);
+        // The last scrape of a survivor can still show the leader that it is about to lose.
+        boolean doubted = mayLockOutClients(state) || (voters != null && voters.up() < voters.quorum());
         return new Impact(
-                service == Impact.Service.SERVING && mayLockOutClients(state) ? Impact.Service.UNKNOWN : service,
-                members);
+                service == Impact.Service.SERVING && doubted ? Impact.Service.UNKNOWN : service, members, voters);
+    }
+
+    private static Impact.@Nullable Voters voters(ClusterState state, Instant now) {
+        Membership membership = state.membership();
+        List<Serving> voters = membership.voters().stream()
+                .map(name -> state.serving(name, now))
+                .toList();
+        if (state.plan().timing(Condition.QUORUM_LOST) == null
+                || state.topology() == Topology.EXTERNAL
+                || voters.size() != membership.votes()
+                || voters.stream().anyMatch(voter -> voter.reason() == Serving.Reason.UNKNOWN)) {
+            return null;
+        }
+        long up = voters.stream()
+                .filter(voter -> voter.reason() != Serving.Reason.DOWN)
+                .count();
+        return new Impact.Voters(voters.size(), (int) up, membership.majority());
     }
 
     /** Whether a check that used to pass is denied, and passes through no other member. */

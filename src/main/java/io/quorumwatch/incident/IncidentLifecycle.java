@@ -22,6 +22,7 @@ import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.incident.diagnosis.CauseFinder;
 import io.quorumwatch.incident.diagnosis.NotReadyCause;
+import io.quorumwatch.incident.diagnosis.Settlement;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -50,19 +52,30 @@ public final class IncidentLifecycle {
     private final CaseFile file;
     private final IncidentConditions conditions;
     private final NotReadyRule notReady = new NotReadyRule();
+    private final Duration settlingPeriod;
     private CauseFinder finder;
-    private RestartCaveats caveats = new RestartCaveats();
+    private IncidentTimer timer = new IncidentTimer();
     private Readiness readiness = Readiness.UNKNOWN;
     private DcsHealth dcs = DcsHealth.UNKNOWN;
     private @Nullable Incident open;
+
+    /** The causes whose step recommends a restart that is refused. */
+    private List<String> refused = List.of();
+
     private boolean evidenceChanged;
     private boolean urgent;
     private Instant evaluatedAt = Instant.MIN;
 
     public IncidentLifecycle(WatchPlan plan) {
+        this(plan, Settlement.PERIOD);
+    }
+
+    /** Creates a lifecycle that names a cause once it has ranked first for this long. */
+    public IncidentLifecycle(WatchPlan plan, Duration settlingPeriod) {
+        this.settlingPeriod = settlingPeriod;
         file = new CaseFile(plan);
         conditions = new IncidentConditions(file);
-        finder = new CauseFinder(file);
+        finder = new CauseFinder(file, settlingPeriod);
     }
 
     /** Continues after a restart, a rename or a handover. An open incident stays open until its recovery is seen. */
@@ -78,6 +91,7 @@ public final class IncidentLifecycle {
         Incident incident = memory.open();
         if (incident != null) {
             conditions.restore(incident, now);
+            timer.restore(incident, memory.at(), now);
             open = incident.withCauses(finder.resume(incident, now));
         }
     }
@@ -156,6 +170,7 @@ public final class IncidentLifecycle {
     /** Reports a pause of the agent or a jump of its clock, which must not count as an outage of the cluster. */
     public void skip(Duration gap) {
         notReady.skip(gap);
+        timer.skip(gap);
     }
 
     /** Whether a verdict or the readiness has changed since the last evaluation. */
@@ -171,6 +186,7 @@ public final class IncidentLifecycle {
                         && (evidenceChanged
                                 || urgent
                                 || !fresh
+                                || finder.isSettling()
                                 || conditions.awaitsRecovery()
                                 || file.verdicts().anyHandedOver()));
     }
@@ -205,8 +221,9 @@ public final class IncidentLifecycle {
                 .toList();
         Verdict outage =
                 notReady.evaluate(file.plan(), readiness, IncidentConditions.pagesForOutage(file.plan(), firing), now);
-        conditions.update(
-                Stream.concat(firing.stream(), Stream.ofNullable(outage)).toList(), readiness.ready(), now);
+        List<Verdict> active =
+                Stream.concat(firing.stream(), Stream.ofNullable(outage)).toList();
+        conditions.update(active, readiness.ready(), now);
         Incident before = open;
         Severity severity = conditions.severity();
         if (severity == null) {
@@ -214,14 +231,24 @@ public final class IncidentLifecycle {
                 return null;
             }
             if (readiness.ready() && !new ImminentConditions(file, finder).expected(before, now)) {
+                timer.update(null, file.state().service(now), List.of(), now);
                 return resolve(before, causes(finder.conclude(now), now), Resolution.RECOVERED, now);
             }
             severity = before.severity();
         }
-        List<RankedCause> causes =
+        List<RankedCause> settled =
                 causes(finder.causes(firing.stream().map(conditions::asFired).toList(), now), now);
-        causes = caveats.addTo(
-                causes, cause -> finder.restarts(cause, now), file.state(), file.verdicts()::all, dcs, now);
+        List<RankedCause> causes = RestartCaveats.addTo(
+                settled, cause -> finder.restarts(cause, now), file.state(), file.verdicts()::all, dcs, now);
+        List<String> refusedBefore = refused;
+        refused = causes.stream()
+                .filter(cause -> !settled.contains(cause))
+                .map(RankedCause::cause)
+                .toList();
+        Impact impact = before == null || ImpactRule.isObservable(file.state(), now)
+                ? ImpactRule.of(file.state(), readiness, now)
+                : before.impact();
+        timer.update(impact, file.state().service(now), active, now);
         Incident current = new Incident(
                 file.plan().watched(),
                 before == null ? Incident.idOf(file.plan().watched(), now) : before.id(),
@@ -234,10 +261,10 @@ public final class IncidentLifecycle {
                 // Keeping the old list when nothing changed spares the garbage collector.
                 before != null && before.causes().equals(causes) ? before.causes() : causes,
                 null,
-                before == null || ImpactRule.isObservable(file.state(), now)
-                        ? ImpactRule.of(file.state(), readiness, now)
-                        : before.impact());
-        boolean changed = before != null && (differs(before, current) || finder.adviceChanged() || caveats.added());
+                impact,
+                timer.durations());
+        boolean changed = before != null
+                && (differs(before, current) || finder.adviceChanged() || !refused.equals(refusedBefore));
         open = changed ? current.in(IncidentState.CHANGED) : current;
         return before == null || changed ? open : null;
     }
@@ -261,32 +288,28 @@ public final class IncidentLifecycle {
                 null,
                 conditions.highestSeverity(),
                 conditions.published(),
-                causes);
+                causes,
+                null,
+                null,
+                timer.durations());
         open = null;
         conditions.reset();
-        caveats = new RestartCaveats();
-        finder = new CauseFinder(file);
+        timer = new IncidentTimer();
+        finder = new CauseFinder(file, settlingPeriod);
         return last.resolvedAs(resolution, now);
     }
 
     private static boolean differs(Incident before, Incident after) {
         return before.severity() != after.severity()
                 || !before.conditions().equals(after.conditions())
-                || !reach(before).equals(reach(after))
+                || !Objects.equals(before.impact(), after.impact())
                 || !ranking(before).equals(ranking(after));
-    }
-
-    /** The impact without the members' reasons, which change too often to be worth a journal entry. */
-    private static List<Object> reach(Incident incident) {
-        Impact impact = incident.impact();
-        return impact == null
-                ? List.of()
-                : List.of(impact.service(), impact.members().keySet());
     }
 
     private static List<List<Object>> ranking(Incident incident) {
         return incident.causes().stream()
-                .map(cause -> List.<Object>of(cause.cause(), cause.likelihood(), cause.subjects(), cause.recovered()))
+                .map(cause -> List.<Object>of(
+                        cause.cause(), cause.likelihood(), cause.subjects(), cause.recovered(), cause.disruptive()))
                 .toList();
     }
 }

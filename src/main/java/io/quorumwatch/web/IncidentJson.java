@@ -8,6 +8,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.incident.summary.IncidentSummary;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ final class IncidentJson {
 
     static JsonObject full(Incident incident, @Nullable WatchPlan plan) {
         JsonObject json = new JsonObject(JsonForm.of(incident)).copy();
+        json.put("summary", new IncidentSummary(incident, plan).text());
         Impact impact = incident.impact();
         if (impact != null) {
             json.getJsonObject("impact").put("summary", impact.describe(incident.watched()));

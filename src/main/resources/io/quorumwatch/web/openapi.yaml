@@ -881,6 +881,17 @@ components:
             service: {enum: [serving, not_serving, data_at_risk, unknown]}
             members: {type: object, description: The reason of each member that does not serve., additionalProperties: {type: string}}
             summary: {type: string}
+            voters:
+              type: [object, "null"]
+              description: How many voters there are, how many are not down, and how many a quorum needs. Null if that is not known.
+              properties: {total: {type: integer}, up: {type: integer}, quorum: {type: integer}}
+        summary: {type: string, description: "Impact and cause in a few sentences, as in notifications. HTTP API and webhooks only."}
+        durations:
+          type: [object, "null"]
+          description: How long the cluster was affected until `at`. Null for the agent's own incidents, and from an older agent.
+          properties:
+            down_ms: {type: integer, description: How long it did not serve.}
+            degraded_ms: {type: integer, description: "How long anything was wrong, including the time that it was down."}
         severity: {enum: [info, warning, page, critical]}
         conditions: {type: array, items: {type: string}, description: "Distinct condition keys, most severe first."}
         findings:
@@ -895,11 +906,12 @@ components:
               since: {type: string, format: date-time}
               firing: {type: boolean}
               flapping: {type: boolean, description: "The condition returned soon after it cleared, and keeps firing until it has been stable."}
+              recovering: {type: boolean, description: "The condition is no longer observed, and fires only until its recovery is certain."}
               summary: {type: string, description: "What the condition means. HTTP API only, for clusters that are still configured."}
               description: {type: string, description: A longer form of the summary.}
         causes:
           type: array
-          description: Ranked causes, root cause first; never empty.
+          description: Ranked causes, root cause first; never empty. The first is `unknown` until one has settled.
           items:
             type: object
             required: [cause, likelihood, subjects, for, against, unknown, next]
@@ -911,7 +923,10 @@ components:
               for: {type: array, items: {type: string}}
               against: {type: array, items: {type: string}}
               explains: {type: array, items: {type: string}, description: The conditions of the incident that this cause explains.}
-              recovered: {type: boolean, description: Whether the fault has ended.}
+              recovered: {type: boolean, description: Whether the fault has ended and its member has served again.}
+              headline: {type: [string, "null"], description: 'The cause as part of a sentence, such as "etcd-2 has stopped".'}
+              disruptive: {type: boolean, description: "Whether the next step stops a member that serves, or can lose data."}
+              alternative: {type: boolean, description: Whether it is only another possible explanation.}
               unknown: {type: array, items: {type: string}}
               next: {type: string, description: The next command or step.}
     Health:

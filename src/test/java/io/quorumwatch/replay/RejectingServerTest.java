@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.RankedCause;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ class RejectingServerTest {
         assertThat(reports).isNotEmpty().allSatisfy(incident -> {
             assertThat(incident.causes())
                     .filteredOn(cause -> cause.cause().equals("member-stopped"))
-                    .allMatch(RankedCause::recovered);
+                    .allMatch(cause -> !cause.recovered() && cause.headline().endsWith("not back in service yet"));
             assertThat(incident.firstCause().cause()).isIn("member-restarted", "credentials-rejected");
             assertThat(incident.firstCause().next())
                     .contains("is running, but rejects the token that it accepted before");

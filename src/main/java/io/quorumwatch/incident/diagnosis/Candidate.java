@@ -27,6 +27,8 @@ record Candidate(
 
     record CauseId(String cause, @Nullable String subject) {
 
+        static final CauseId UNKNOWN = new CauseId(Cause.UNKNOWN, null);
+
         /** Whether the cause is one fault of the cluster, whichever members it currently points to. */
         static boolean isClusterWide(String cause) {
             return cause.equals(Cause.UNKNOWN) || cause.equals(Cause.NETWORK_PARTITION);
@@ -43,6 +45,8 @@ record Candidate(
         ACTIVE(0),
         /** Established earlier; the evidence shows neither that it continues nor that it has ended. */
         EARLIER(1),
+        /** Its evidence is gone, but its member or cluster has not served since. */
+        AWAITING_SERVICE(1),
         /** Established earlier, and it has ended. */
         RECOVERED(1),
         /** The evidence shows it, but it may be a side effect of another cause or of the recovery. */
@@ -87,7 +91,7 @@ record Candidate(
         return !isDormant()
                 && reach.happenedAt() == null
                 && switch (status) {
-                    case ACTIVE, FALLBACK -> true;
+                    case ACTIVE, FALLBACK, AWAITING_SERVICE -> true;
                     case EARLIER -> !explained.isEmpty();
                     case SECONDARY ->
                         spec != null && !spec.when().isEmpty() && spec.likelihood() == Likelihood.VERY_LIKELY;
@@ -102,7 +106,11 @@ record Candidate(
     }
 
     Candidate as(Status other) {
-        return new Candidate(id, other, likelihood, evidence, step, explained, reach);
+        return as(other, step);
+    }
+
+    Candidate as(Status other, Step next) {
+        return new Candidate(id, other, likelihood, evidence, next, explained, reach);
     }
 
     boolean explains(Topic topic) {

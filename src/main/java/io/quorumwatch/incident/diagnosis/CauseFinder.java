@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,35 +37,55 @@ public final class CauseFinder {
     private final CaseFile file;
     private final CauseGraph graph;
     private final CauseHistory history;
+    private final Settlement settlement;
+    private List<Candidate> proposed = List.of();
     private @Nullable Incident restored;
     private Instant restoredUntil = Instant.MIN;
     private Set<String> advice = Set.of();
     private boolean adviceChanged;
     private Map<String, List<List<String>>> restarts = Map.of();
 
-    public CauseFinder(CaseFile file) {
+    /** A settling period of zero publishes every proposed cause. */
+    public CauseFinder(CaseFile file, Duration settlingPeriod) {
         this.file = file;
         graph = new CauseGraph(file);
         history = new CauseHistory(file);
+        settlement = new Settlement(file, history, settlingPeriod);
     }
 
     /** Continues an incident from the journal. Returns its causes, which are kept until there is enough new evidence. */
     public List<RankedCause> resume(Incident incident, Instant now) {
-        CauseReport report = new CauseReport(file, history, now);
+        CauseReport report = new CauseReport(file, history, settlement, now);
         List<RankedCause> causes = report.restored(incident.causes());
         advice = report.templates();
         restored = incident;
         restoredUntil = now.plus(CaseFile.SETTLES);
         history.restore(incident, now);
+        proposed = history.conclude(now);
         return causes;
     }
 
-    /** The causes of the open incident; never empty. */
+    /** The settled causes of the open incident; never empty. */
     public List<RankedCause> causes(List<Verdict> firing, Instant now) {
-        CauseReport report = new CauseReport(file, history, now);
+        CauseReport report = new CauseReport(file, history, settlement, now);
         if (restored != null && now.isBefore(restoredUntil)) {
             return report.restored(restored.causes());
         }
+        CauseRanking proposal = propose(firing, now);
+        proposed = proposal.candidates();
+        List<RankedCause> causes = report.open(settlement.settle(proposal, firing, now), firing);
+        adviceChanged = !advice.isEmpty() && !advice.equals(report.templates());
+        advice = report.templates();
+        restarts = report.restarts();
+        return causes;
+    }
+
+    /** Whether time alone may change the causes. */
+    public boolean isSettling() {
+        return settlement.isSettling();
+    }
+
+    private CauseRanking propose(List<Verdict> firing, Instant now) {
         List<Hypothesis> considered = Diagnoses.of(file.plan().catalogue()).consider(file, now);
         considered.removeIf(this::contradictsJournal);
         List<Candidate> ranking = history.merge(candidates(considered, firing, now), considered, firing, now);
@@ -93,11 +115,11 @@ public final class CauseFinder {
         if (ranking.isEmpty()) {
             ranking.add(UnknownCause.of(file, firing));
         }
-        List<RankedCause> causes = report.open(ranking, leading, firing);
-        adviceChanged = !advice.isEmpty() && !advice.equals(report.templates());
-        advice = report.templates();
-        restarts = report.restarts();
-        return causes;
+        return new CauseRanking(
+                ranking,
+                leading.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, each -> each.getValue().id())));
     }
 
     /** The restarts that a cause recommends, each as the members to choose from. A restored step already has its caveat. */
@@ -114,14 +136,21 @@ public final class CauseFinder {
 
     /** The causes of the incident once it is resolved; never empty. */
     public List<RankedCause> conclude(Instant now) {
-        List<Candidate> causes = history.conclude(now);
-        return new CauseReport(file, history, now)
-                .resolved(causes.isEmpty() ? List.of(UnknownCause.of(file, List.of())) : causes);
+        return new CauseReport(file, history, settlement, now).resolved(settlement.conclude(history.conclude(now)));
     }
 
-    /** Whether the cause can produce the condition. */
-    public boolean explains(RankedCause cause, String condition) {
-        return graph.explains(cause.cause(), condition);
+    /** Whether the first or a very likely cause can produce the condition, even if that cause has not settled. */
+    public boolean expects(String condition) {
+        return proposed.stream()
+                .filter(each -> each.equals(proposed.get(0)) || each.likelihood() == Likelihood.VERY_LIKELY)
+                .anyMatch(each -> graph.explains(each.id().cause(), condition));
+    }
+
+    /** Whether any cause can stall rounds or hide a stall, even if that cause has not settled. */
+    public boolean mayStallRounds() {
+        return proposed.stream()
+                .anyMatch(each -> each.is(Cause.WATCHER_CUT_OFF)
+                        || graph.explains(each.id().cause(), Condition.ROUND_STALL.key()));
     }
 
     /** A member that the previous agent saw fail had joined, and a guess is no better than what that agent could not explain. */
@@ -129,7 +158,7 @@ public final class CauseFinder {
         if (restored == null) {
             return false;
         }
-        if (hypothesis.likelihood() == Likelihood.POSSIBLE && history.isRestored(new CauseId(Cause.UNKNOWN, null))) {
+        if (hypothesis.likelihood() == Likelihood.POSSIBLE && history.isRestored(CauseId.UNKNOWN)) {
             return true;
         }
         String subject = hypothesis.subject();

@@ -3,8 +3,9 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -26,44 +27,76 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Turns the candidates of one review into ranked causes, each with a next step that fits the present. */
 final class CauseReport {
 
+    private static final String SPLIT_BRAIN = "split-brain";
+
     private final CaseFile file;
     private final CauseHistory history;
+    private final Settlement settlement;
     private final Instant now;
     private final StepRenderer renderer;
     private final Map<String, List<List<String>>> restarts = new HashMap<>();
 
     /** Candidates with the same key are reported as one cause with several subjects. */
-    private record GroupKey(String cause, Likelihood likelihood, boolean recovered, boolean voter) {}
+    private record GroupKey(String cause, Likelihood likelihood, Headlines.Phase phase, boolean voter) {}
 
-    CauseReport(CaseFile file, CauseHistory history, Instant now) {
+    private record NextStep(String text, boolean disruptive) {}
+
+    CauseReport(CaseFile file, CauseHistory history, Settlement settlement, Instant now) {
+        this.settlement = settlement;
         this.file = file;
         this.history = history;
         this.now = now;
         renderer = new StepRenderer(file, now);
     }
 
-    List<RankedCause> open(List<Candidate> ranking, Map<Topic, Candidate> leading, List<Verdict> firing) {
-        return report(ranking, group -> {
-            boolean recovered = group.get(0).status() == Status.RECOVERED;
-            String step = recovered ? afterRecovery(group, ranking, firing) : steps(group);
-            Set<String> text = new LinkedHashSet<>(List.of(step));
-            for (Verdict verdict : firing) {
-                if (!recovered && group.contains(leading.get(verdict.topic()))) {
-                    text.add(renderer.optional(Step.about(verdict.condition() + Runbook.NOTE, verdict)));
-                }
-            }
-            text.remove("");
-            List<List<String>> recommended = renderer.takeRestarts();
-            String next = (recommended.isEmpty() ? "" : restartWarning(group.get(0))) + String.join(" ", text);
-            restarts.computeIfAbsent(next, key -> new ArrayList<>()).addAll(recommended);
-            return next;
-        });
+    List<RankedCause> open(CauseRanking ranking, List<Verdict> firing) {
+        return report(ranking.candidates(), ranking::isAlternative, group -> nextStep(group, ranking, firing));
+    }
+
+    private NextStep nextStep(List<Candidate> group, CauseRanking ranking, List<Verdict> firing) {
+        String text = group.get(0).status() == Status.RECOVERED
+                ? afterRecovery(group, ranking.candidates(), firing)
+                : stepsWithNotes(group, ranking);
+        List<List<String>> recommended = renderer.takeRestarts();
+        boolean disruptive = renderer.takeDestructive()
+                || group.stream().anyMatch(each -> fences(each, ranking))
+                || recommended.stream()
+                        .flatMap(List::stream)
+                        .anyMatch(member -> file.state().serving(member, now).serves());
+        if (disruptive && !group.stream().allMatch(settlement::allowsDisruptiveStep)) {
+            return new NextStep(renderer.render(Step.of("unknown.unsettled")), false);
+        }
+        String next = (recommended.isEmpty() ? "" : restartWarning(group.get(0))) + text;
+        restarts.computeIfAbsent(next, key -> new ArrayList<>()).addAll(recommended);
+        return new NextStep(next, disruptive);
+    }
+
+    /** Fencing stops a member, but declares no restart because it must not wait for restart advice. */
+    private boolean fences(Candidate candidate, CauseRanking ranking) {
+        CauseSpec split = file.runbook().cause(SPLIT_BRAIN);
+        return Headlines.Phase.of(candidate.status()) == Headlines.Phase.PRESENT
+                && (candidate.is(SPLIT_BRAIN)
+                        || ranking.explainedBy(candidate).stream()
+                                .anyMatch(verdict -> Condition.SPLIT_BRAIN_RISK.isOf(verdict)
+                                        || (split != null && split.when().contains(verdict.condition()))));
+    }
+
+    private String stepsWithNotes(List<Candidate> group, CauseRanking ranking) {
+        Set<String> texts = new LinkedHashSet<>(List.of(steps(group)));
+        group.stream()
+                .filter(candidate -> candidate.status() != Status.AWAITING_SERVICE)
+                .flatMap(candidate -> ranking.explainedBy(candidate).stream())
+                .forEach(verdict ->
+                        texts.add(renderer.optional(Step.about(verdict.condition() + Runbook.NOTE, verdict))));
+        texts.remove("");
+        return String.join(" ", texts);
     }
 
     private String restartWarning(Candidate candidate) {
@@ -80,27 +113,19 @@ final class CauseReport {
     }
 
     List<RankedCause> resolved(List<Candidate> ranking) {
-        return report(ranking, group -> ("The incident is resolved. " + followUp(group.get(0))).strip());
+        return report(
+                ranking,
+                each -> !each.is(Cause.UNKNOWN) && !settlement.wasNamed(each),
+                group -> new NextStep(("The incident is resolved. " + followUp(group.get(0))).strip(), false));
     }
 
     /** Causes from the journal. A step that may be destructive is withheld, because its precondition has not been observed again. */
     List<RankedCause> restored(List<RankedCause> causes) {
-        if (causes.stream().noneMatch(cause -> renderer.mayBeDestructive(cause.next()))) {
+        if (causes.stream().noneMatch(cause -> cause.disruptive() || renderer.mayBeDestructive(cause.next()))) {
             return causes;
         }
         String step = renderer.render(Step.of("unknown.restored"));
-        return causes.stream()
-                .map(cause -> new RankedCause(
-                        cause.cause(),
-                        cause.likelihood(),
-                        cause.subjects(),
-                        cause.supporting(),
-                        cause.against(),
-                        cause.unknown(),
-                        step,
-                        cause.explains(),
-                        cause.recovered()))
-                .toList();
+        return causes.stream().map(cause -> cause.withNext(step, false)).toList();
     }
 
     /** The templates of all steps in this report. */
@@ -108,7 +133,8 @@ final class CauseReport {
         return renderer.templates();
     }
 
-    private List<RankedCause> report(List<Candidate> ranking, Function<List<Candidate>, String> next) {
+    private List<RankedCause> report(
+            List<Candidate> ranking, Predicate<Candidate> isAlternative, Function<List<Candidate>, NextStep> steps) {
         Map<GroupKey, List<Candidate>> groups = ranking.stream()
                 .collect(Collectors.groupingBy(this::groupKey, LinkedHashMap::new, Collectors.toList()));
         List<RankedCause> causes = new ArrayList<>();
@@ -117,20 +143,29 @@ final class CauseReport {
                     .map(Candidate::evidence)
                     .reduce(Evidence::plus)
                     .orElseThrow();
+            List<String> subjects = group.stream()
+                    .flatMap(CauseReport::subjects)
+                    .distinct()
+                    .sorted()
+                    .toList();
+            NextStep next = steps.apply(group);
+            String headline = Headlines.of(file, key.cause(), subjects, key.phase());
+            if (headline != null && key.likelihood() == Likelihood.POSSIBLE) {
+                headline = "it seems that " + headline;
+            }
             causes.add(new RankedCause(
                     key.cause(),
                     key.likelihood(),
-                    group.stream()
-                            .flatMap(CauseReport::subjects)
-                            .distinct()
-                            .sorted()
-                            .toList(),
+                    subjects,
                     evidence.supporting(),
                     evidence.against(),
                     evidence.unknown(),
-                    next.apply(group),
+                    next.text(),
                     group.stream().flatMap(this::conditions).distinct().sorted().toList(),
-                    key.recovered()));
+                    key.phase() == Headlines.Phase.ENDED,
+                    headline,
+                    next.disruptive(),
+                    group.stream().allMatch(isAlternative)));
         });
         return causes;
     }
@@ -140,7 +175,7 @@ final class CauseReport {
         return new GroupKey(
                 candidate.id().cause(),
                 candidate.likelihood(),
-                candidate.status() == Status.RECOVERED,
+                Headlines.Phase.of(candidate.status()),
                 member == null || member.inCommittee());
     }
 
@@ -196,7 +231,7 @@ final class CauseReport {
                 .orElse(now);
         String progress = "This fault ended at " + Fact.time(ended) + ". ";
         for (Candidate other : ranking) {
-            if (history.needsAction(other, now)) {
+            if (history.needsAction(other, now) && settlement.allowsDisruptiveStep(other)) {
                 return progress + "Still active: " + other.id().cause() + ". " + renderer.render(other.step());
             }
         }
@@ -232,8 +267,7 @@ final class CauseReport {
     }
 
     private Instant recoveredAt(Candidate candidate) {
-        EstablishedCause known = history.get(candidate.id());
-        return known == null ? now : Objects.requireNonNullElse(known.recoveredAt(), now);
+        return Objects.requireNonNullElse(settlement.endedAt(candidate), now);
     }
 
     private String followUp(Candidate candidate) {

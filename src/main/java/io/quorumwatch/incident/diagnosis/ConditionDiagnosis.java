@@ -29,12 +29,18 @@ final class ConditionDiagnosis implements Diagnosis {
 
     private static final Duration LOG_WINDOW = Duration.ofMinutes(10);
 
+    /** A condition that is measured over a window begins up to this long after its fault, and so after the other symptoms. */
+    private static final Duration DETECTION_DELAY = Duration.ofMinutes(2);
+
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (Verdict symptom : file.verdicts().symptoms()) {
             for (CauseSpec cause : file.runbook().causes()) {
-                if (symptom.severity() != Severity.INFO && cause.when().contains(symptom.condition())) {
+                boolean unconfirmed = cause.dataAtRisk() && symptom.state() == VerdictState.PENDING;
+                if (!unconfirmed
+                        && symptom.severity() != Severity.INFO
+                        && cause.when().contains(symptom.condition())) {
                     hypotheses.add(proven(cause, symptom, logLines(file, cause, symptom, now)));
                 }
             }
@@ -58,6 +64,9 @@ final class ConditionDiagnosis implements Diagnosis {
 
     private static Hypothesis proven(CauseSpec cause, Verdict verdict, List<Fact> logLines) {
         boolean pending = verdict.state() == VerdictState.PENDING;
+        // An unknown verdict no longer says when its condition began.
+        Instant began =
+                verdict.state() == VerdictState.UNKNOWN ? null : verdict.since().minus(DETECTION_DELAY);
         List<Fact> proof = new ArrayList<>(logLines);
         proof.add(0, Fact.observed(() -> describe(verdict)));
         return new Hypothesis(
@@ -68,7 +77,7 @@ final class ConditionDiagnosis implements Diagnosis {
                 List.of(),
                 () -> Step.about(cause.key(), verdict),
                 // A measurement that only suggests its cause also dips while that cause lasts.
-                new Hypothesis.Reach(null, null, null, pending)
+                new Hypothesis.Reach(began, null, null, pending)
                         .endedIf(verdict.recovering() && cause.likelihood() == Likelihood.VERY_LIKELY));
     }
 

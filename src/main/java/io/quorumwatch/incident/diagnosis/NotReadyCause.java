@@ -105,7 +105,10 @@ public final class NotReadyCause {
                         .distinct()
                         .sorted()
                         .toList(),
-                cause.recovered());
+                cause.recovered(),
+                cause.headline(),
+                cause.disruptive(),
+                cause.alternative());
     }
 
     private static RankedCause own(

@@ -26,6 +26,7 @@ final class StepRenderer {
     private final Preconditions preconditions;
     private final Set<String> templates = new HashSet<>();
     private final List<List<String>> restarts = new ArrayList<>();
+    private boolean destructive;
 
     StepRenderer(CaseFile file, Instant now) {
         this.file = file;
@@ -61,6 +62,13 @@ final class StepRenderer {
         return taken;
     }
 
+    /** Returns and forgets whether a step rendered so far can lose data. */
+    boolean takeDestructive() {
+        boolean taken = destructive;
+        destructive = false;
+        return taken;
+    }
+
     /** Whether the text could have been rendered from a destructive remedy. */
     boolean mayBeDestructive(String text) {
         return file.runbook().mayBeDestructive(text);
@@ -74,6 +82,7 @@ final class StepRenderer {
 
     private String render(Remedy remedy, Step step) {
         templates.add(remedy.template());
+        destructive |= remedy.destructive();
         List<String> leaders = file.leaders();
         String leader = leaders.size() == 1 ? leaders.get(0) : null;
         MemberConfig member = Stream.of(

@@ -343,8 +343,12 @@ remedies:
         The client check through {member} fails: "{detail.error}". {log:error|warn|timed out}.
     - if: [detail.reason=unhealthy]
       step: "{member} fails its own health check or accepts no new connections. {log:health|error|timed out}."
+    - if: [detail.reason=no-leader]
+      step: "{member} is running and waits for a {term:leader}. Check that the other {term:members} are running and can reach it."
     - Check that {member} is running on {host} and that its network is stable (`mtr`).
   unknown.departed: "{detail.departed} is no longer in the agent's configuration. If that was intended, wait for its conditions to clear."
+  unknown.unsettled: This cause is not confirmed. Do not stop a {term:member} or change its data yet, and run `quorumwatch explain {cluster}` again shortly.
+  unknown.cluster-waiting: The {term:cluster} does not serve yet. If that lasts, run `quorumwatch status {cluster}` to see why each {term:member} fails.
   unknown.recovering: Wait for the remaining conditions to clear.
   unknown.restored: The agent has just restarted and is checking the evidence again. Read this incident again in 10 seconds.
 
@@ -392,7 +396,7 @@ remedies:
       step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
     - Check the open connections (`ss -s`) and the file descriptor limit of {member} on {host}. Close idle connections or raise LimitNOFILE.
 
-  # First steps of conditions that have several possible causes. The runbook page and Prometheus alerts show them; incidents do not.
+  # First steps of conditions that have several possible causes. The runbook page and Prometheus alerts show them, and an incident until its cause has settled.
   member-down.first: >-
     Check that {member} is running on {host}, then run `curl -m 5 {url}` from the agent's host, with the agent's credentials. A refused
     connection means that it is stopped, and a timeout that it is frozen or cut off.

@@ -36,6 +36,7 @@ export async function incidentPage(clusters, id) {
         <p>${[age(incident, now), !resolvedAt && summary && quorumText(summary)].filter(Boolean).join(' · ')}</p>
         ${summary ? html`<a class="aside" href=${runbook}>Runbook</a>` : nothing}
       </div>
+      <p class="summary">${incident.summary}</p>
       ${causeCard(incident, now, evidence(cause, now))} ${otherCauses(incident, now)}
       <div class="pair">${timeline(incident, now)} ${cluster && !resolvedAt ? topology(cluster, 'Current topology') : nothing}</div>
       ${charts && (!resolvedAt || resolvedAt > charts.from) ? chartGrid(charts, incident) : nothing}
@@ -45,7 +46,7 @@ export async function incidentPage(clusters, id) {
 
 /** @param {Incident} incident @param {number} now */
 const age = ({ opened_at: opened, resolved_at: resolved }, now) =>
-  resolved ? `Lasted ${duration(Date.parse(resolved) - Date.parse(opened))}` : `Open for ${duration(now - Date.parse(opened))}`;
+  resolved ? `Was open for ${duration(Date.parse(resolved) - Date.parse(opened))}` : `Open for ${duration(now - Date.parse(opened))}`;
 
 /** @param {Incident} incident @param {number} now */
 function timeline(incident, now) {

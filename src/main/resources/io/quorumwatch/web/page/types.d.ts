@@ -94,6 +94,7 @@ export interface Incident {
   id: string;
   watched: string;
   severity: string;
+  summary: string;
   opened_at: string;
   resolved_at: string | null;
   resolution?: 'recovered' | 'removed' | null;

@@ -122,7 +122,7 @@ public final class Case {
                 catalogue.thresholds());
         file = new CaseFile(plan);
         agentState = ClusterState.initial(plan);
-        ledger = new IncidentLifecycle(plan);
+        ledger = new IncidentLifecycle(plan, Duration.ZERO);
         ledger.accept(Readiness.READY);
         calms("partition", null);
     }
@@ -353,7 +353,7 @@ public final class Case {
 
     /** Another agent goes on with what this one remembered. */
     public Case agentRestarts() {
-        IncidentLifecycle next = new IncidentLifecycle(plan);
+        IncidentLifecycle next = new IncidentLifecycle(plan, Duration.ZERO);
         next.accept(Readiness.READY);
         next.restore(ledger.snapshot(now), now);
         ledger = next;
@@ -531,6 +531,7 @@ public final class Case {
 
     /** What the runbook says now. */
     Ranking ranking() {
-        return new Ranking(new CauseFinder(file).causes(file.verdicts().firing(now), now));
+        return new Ranking(
+                new CauseFinder(file, Duration.ZERO).causes(file.verdicts().firing(now), now));
     }
 }

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.client.TlsTrouble;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLException;
@@ -63,7 +64,7 @@ class FirstStepsTest {
     @CsvSource({"apply-stalled, Check the disk", "certificate-expiring, Renew the certificate"})
     void aRepairedFaultLosesItsStepWhileItsConditionStillFires(String condition, String step) {
         Case cluster = Case.of("etcd", 3).firesFor("m2", condition);
-        CauseFinder finder = new CauseFinder(cluster.file());
+        CauseFinder finder = new CauseFinder(cluster.file(), Duration.ZERO);
         assertThat(causes(finder, cluster).get(0).next()).contains(step);
 
         cluster.passes(10).fires(condition, "m2", Severity.WARNING, Map.of("recovering", true));
@@ -84,7 +85,7 @@ class FirstStepsTest {
     }
 
     private static List<RankedCause> causes(Case cluster) {
-        return causes(new CauseFinder(cluster.file()), cluster);
+        return causes(new CauseFinder(cluster.file(), Duration.ZERO), cluster);
     }
 
     private static List<RankedCause> causes(CauseFinder finder, Case cluster) {

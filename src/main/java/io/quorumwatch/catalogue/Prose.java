@@ -1,0 +1,39 @@
+package io.quorumwatch.catalogue;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Small pieces of English for messages. */
+public final class Prose {
+
+    private static final int MAX_NAMED = 5;
+
+    /** Any other first word may be a name, and keeps its capital. */
+    private static final Pattern OPENING =
+            Pattern.compile("^(An?|The|All|No|One|Two|Many|Several|Clients|Members|Nodes|Writes) ");
+
+    private Prose() {}
+
+    /** For example, "a, b and c". A long list ends with the number of the others. */
+    public static String list(List<String> names) {
+        if (names.size() > MAX_NAMED) {
+            return String.join(", ", names.subList(0, MAX_NAMED)) + " and " + (names.size() - MAX_NAMED) + " more";
+        }
+        int last = names.size() - 1;
+        return last < 1
+                ? String.join("", names)
+                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    }
+
+    /** Turns the first sentence of a text into part of another sentence. */
+    public static String clause(String text) {
+        String sentence = text.split("\\.(\\s|$)", 2)[0];
+        return OPENING.matcher(sentence).replaceFirst(opening -> opening.group().toLowerCase(Locale.ROOT));
+    }
+
+    /** Adds the members or links that a general statement is about, unless it names them. */
+    public static String about(String statement, List<String> subjects) {
+        return subjects.stream().allMatch(statement::contains) ? statement : statement + " (" + list(subjects) + ")";
+    }
+}

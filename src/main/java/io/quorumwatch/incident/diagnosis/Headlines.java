@@ -1,0 +1,78 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.catalogue.Prose;
+import io.quorumwatch.catalogue.Texts;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.incident.diagnosis.Candidate.Status;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** States a cause as part of a sentence, such as "etcd-1 and etcd-2 have stopped". A cause without a template uses its summary. */
+final class Headlines {
+
+    private static final Map<String, String> TEMPLATES = Texts.load("runbook/headlines.yaml");
+    private static final String SUBJECTS = "{subjects}";
+
+    /** How far the fault has got. */
+    enum Phase {
+        PRESENT,
+        AWAITING_SERVICE,
+        ENDED;
+
+        static Phase of(Status status) {
+            return switch (status) {
+                case RECOVERED -> ENDED;
+                case AWAITING_SERVICE -> AWAITING_SERVICE;
+                default -> PRESENT;
+            };
+        }
+    }
+
+    private Headlines() {}
+
+    /** Returns null for the cause {@code unknown}. */
+    static @Nullable String of(CaseFile file, String cause, List<String> subjects, Phase phase) {
+        if (cause.equals(Cause.UNKNOWN)) {
+            return null;
+        }
+        String template = TEMPLATES.get(
+                subjects.isEmpty() && TEMPLATES.containsKey(cause + ".cluster") ? cause + ".cluster" : cause);
+        if (template == null || (subjects.isEmpty() && template.contains(SUBJECTS))) {
+            return Prose.about(summary(file, cause, subjects), subjects);
+        }
+        boolean aboutSubjects = template.startsWith(SUBJECTS);
+        boolean plural = aboutSubjects && subjects.size() > 1;
+        String text = phase == Phase.PRESENT ? inPresent(template, plural) : inPast(template, plural);
+        if (phase == Phase.AWAITING_SERVICE) {
+            text += aboutSubjects
+                    ? inPresent(" and {is} not back in service yet", plural)
+                    : ", and recovery is not complete";
+        }
+        return file.plan().text().render(text, null).replace(SUBJECTS, Prose.list(subjects));
+    }
+
+    private static String inPresent(String template, boolean plural) {
+        return template.replace("{is}", plural ? "are" : "is")
+                .replace("{are}", "are")
+                .replace("{has}", plural ? "have" : "has")
+                .replace("{cannot}", "cannot");
+    }
+
+    private static String inPast(String template, boolean plural) {
+        return template.replace("{is}", plural ? "were" : "was")
+                .replace("{are}", "were")
+                .replace("{has} ", "")
+                .replace("{cannot}", "could not");
+    }
+
+    private static String summary(CaseFile file, String cause, List<String> subjects) {
+        String subject = subjects.size() == 1 ? subjects.get(0) : null;
+        CauseSpec spec = file.runbook().cause(cause);
+        String text = spec == null
+                ? file.plan().text().summary(cause, subject)
+                : file.plan().text().render(spec.summary(), subject);
+        return Prose.clause(text);
+    }
+}

@@ -1,0 +1,58 @@
+package io.quorumwatch.incident.summary;
+
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Impact.Service;
+import io.quorumwatch.catalogue.Prose;
+import io.quorumwatch.state.Serving;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The parts of an {@link IncidentSummary} that state its impact. */
+record ImpactText(Impact impact) {
+
+    /** Says how close the cluster is to losing its quorum; empty if it has a margin, or if that is not known. */
+    String quorum() {
+        Impact.Voters voters = impact.voters();
+        if (voters == null || voters.up() == voters.total() || voters.total() == 1) {
+            return "";
+        }
+        String count = voters.up() + " of " + voters.total() + (voters.up() == 1 ? " voters is up" : " voters are up");
+        if (voters.up() < voters.quorum()) {
+            return count + ", so there is no quorum.";
+        }
+        return voters.up() == voters.quorum() && impact.service() == Service.SERVING
+                ? count + ", so one more failure would lose quorum."
+                : "";
+    }
+
+    /** For example, "m1 and m2 are down". In an outage every member fails, so only those that are down or unseen are worth naming. */
+    String members(Set<String> except) {
+        List<String> clauses = new ArrayList<>();
+        for (Serving.Reason reason : Serving.Reason.values()) {
+            List<String> names = impact.members().keySet().stream()
+                    .filter(name -> !except.contains(name)
+                            && reason.word().equals(impact.members().get(name)))
+                    .toList();
+            boolean absent = reason == Serving.Reason.DOWN || reason == Serving.Reason.UNKNOWN;
+            if (!names.isEmpty() && (absent || impact.service() != Service.NOT_SERVING)) {
+                clauses.add(describe(reason, names));
+            }
+        }
+        return String.join(", and ", clauses);
+    }
+
+    private static String describe(Serving.Reason reason, List<String> names) {
+        String they = Prose.list(names) + (names.size() == 1 ? " is " : " are ");
+        return switch (reason) {
+            case DOWN -> they + "down";
+            case STARTING -> they + "still starting";
+            case CUT_OFF -> they + "cut off";
+            case NO_LEADER -> they + "without a leader";
+            case STALLED -> they + "making no progress";
+            case LAGGING -> they + "lagging";
+            case UNHEALTHY, LEARNER -> they + "not serving clients";
+            case UNKNOWN -> "the agent cannot see " + Prose.list(names);
+        };
+    }
+}
