@@ -11,6 +11,8 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.judge.EvaluationOracle;
+import io.quorumwatch.lab.MessageScore;
+import io.quorumwatch.notify.MessagePromises;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.etcd.DataLossPromiseTest;
 import io.quorumwatch.replay.ApprovalPromise;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -44,7 +47,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * In every recording, a lasting outage pages, and neither its page nor its incident ends before the cluster is ready. No next step
- * recommends a restart that is refused without saying so, and no member stays unready unnoticed.
+ * recommends a restart that is refused without saying so, and no member stays unready unnoticed. The notifications are few, and agree
+ * with themselves and with health.
  *
  * <p>It is the longest class, so its recordings are spread over the CPUs.
  */
@@ -56,6 +60,8 @@ class IncidentPromisesTest {
 
     /** The pending period of {@code cluster-not-ready}, and the interval of its evaluation. */
     private static final Duration BOUND = Duration.ofSeconds(62);
+
+    private static final MessageScore SCORE = new MessageScore();
 
     private final Map<String, Instant> notReadySince = new HashMap<>();
     private final Map<String, ClusterLedger> clusters = new HashMap<>();
@@ -78,6 +84,13 @@ class IncidentPromisesTest {
         }
     }
 
+    @AfterAll
+    static void oneFaultGetsFewMessagesAndTheRightCause() {
+        if (System.getProperty("recordings") == null && System.getenv("RECORDINGS") == null) {
+            SCORE.verify();
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("recordings")
     void outagesPageUntilTheyEnd(Path recording) throws IOException {
@@ -89,7 +102,11 @@ class IncidentPromisesTest {
         PinnedResults pinned = new PinnedResults();
         ServicePromises promises = new ServicePromises(recording);
         ReadinessPromise readiness = new ReadinessPromise();
+        MessagePromises messages = new MessagePromises(config.clusters().stream()
+                .map(cluster -> PROFILES.profile(cluster).plan(cluster))
+                .toList());
         replay.showHealth(change -> {
+            messages.add(change);
             promises.add(change);
             pinned.add(change);
             if (change.status().healthy()) {
@@ -137,6 +154,7 @@ class IncidentPromisesTest {
                 check(incident);
                 promises.add(incident);
                 readiness.add(incident);
+                messages.add(incident);
                 unchecked.add(incident);
             }
         });
@@ -145,6 +163,7 @@ class IncidentPromisesTest {
         DataLossPromiseTest.checkRecording(recording, fired);
         promises.verify();
         pinned.verify(recording);
+        SCORE.add(recording, messages.verify(recording.getParent().getFileName() + "_" + recording.getFileName()));
     }
 
     private void checkRestarts() {

@@ -83,7 +83,7 @@ final class NotifyReader {
 
     private static @Nullable ReceiverConfig fromString(Kind kind, Setting item) {
         if (kind != Kind.PAGERDUTY) {
-            return receiver(kind, EndpointSetting.ofUrl(item, defaultPath(kind)), null, null, ReceiverMatch.ALL);
+            return receiver(kind, EndpointSetting.ofUrl(item, defaultPath(kind)), null, null, ReceiverMatch.ALL, false);
         }
         String key = SecretSetting.text(item);
         if (key != null && !key.matches("[A-Za-z0-9]{32}")) {
@@ -107,8 +107,10 @@ final class NotifyReader {
         };
         Setting severity = kind == Kind.SLACK || kind == Kind.PAGERDUTY ? keys.find("min-severity") : null;
         ReceiverMatch match = MatchReader.read(kind == Kind.ALERTMANAGER ? null : keys.find("match"));
+        boolean allChanges = kind == Kind.WEBHOOK && keys.flag("all-changes", false);
         keys.close();
-        return receiver(kind, endpoint, secret, severity == null ? null : severity.oneOf(SEVERITIES), match);
+        return receiver(
+                kind, endpoint, secret, severity == null ? null : severity.oneOf(SEVERITIES), match, allChanges);
     }
 
     private static @Nullable ReceiverConfig receiver(
@@ -116,7 +118,8 @@ final class NotifyReader {
             @Nullable EndpointSetting endpoint,
             @Nullable Secret secret,
             @Nullable String minSeverity,
-            ReceiverMatch match) {
+            ReceiverMatch match,
+            boolean allChanges) {
         return endpoint == null
                 ? null
                 : new ReceiverConfig(
@@ -126,7 +129,8 @@ final class NotifyReader {
                         endpoint.access(),
                         secret,
                         Objects.requireNonNullElse(minSeverity, kind.defaultSeverity()),
-                        match);
+                        match,
+                        allChanges);
     }
 
     private static String defaultPath(Kind kind) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret a webhook's signing secret or PagerDuty's routing key
  * @param minSeverity the lowest severity that Slack or PagerDuty receives: info, warning, page or critical
  * @param match the alerts that Slack, PagerDuty or a webhook receives
+ * @param allChanges whether a webhook gets every change of an incident at once, and not only news
  */
 public record ReceiverConfig(
         Kind kind,
@@ -27,7 +28,20 @@ public record ReceiverConfig(
         Access access,
         @Nullable Secret secret,
         String minSeverity,
-        ReceiverMatch match) {
+        ReceiverMatch match,
+        boolean allChanges) {
+
+    /** Creates a receiver that gets only news. */
+    public ReceiverConfig(
+            Kind kind,
+            String url,
+            @Nullable Path urlFile,
+            Access access,
+            @Nullable Secret secret,
+            String minSeverity,
+            ReceiverMatch match) {
+        this(kind, url, urlFile, access, secret, minSeverity, match, false);
+    }
 
     /** Creates a receiver of all alerts. */
     public ReceiverConfig(

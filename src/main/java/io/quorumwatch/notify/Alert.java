@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
@@ -26,7 +27,7 @@ record Alert(
         @Nullable Audience audience,
         Incident content,
         Map<String, String> labels,
-        Advice advice,
+        @JsonProperty("advice") News news,
         long revision,
         Instant firedAt,
         boolean extended) {
@@ -34,7 +35,7 @@ record Alert(
     /** Stands for an alert that may be open at the receiver although this agent has no record of it. */
     static Alert assumed(
             String alias, @Nullable Audience audience, Incident content, Map<String, String> labels, Instant firedAt) {
-        return new Alert(alias, audience, content, labels, Advice.NONE, 0, firedAt, false);
+        return new Alert(alias, audience, content, labels, News.NONE, 0, firedAt, false);
     }
 
     String cluster() {
@@ -52,11 +53,15 @@ record Alert(
     /** Returns this alert with a new revision, so that it is sent again. */
     Alert revised(Instant at) {
         return new Alert(
-                alias, audience, content, labels, advice.sent(), revision + 1, resolved() ? firedAt : at, extended);
+                alias, audience, content, labels, news.sent(), revision + 1, resolved() ? firedAt : at, extended);
+    }
+
+    Alert withNews(News next) {
+        return new Alert(alias, audience, content, labels, next, revision, firedAt, extended);
     }
 
     Alert withRevision(long next) {
-        return new Alert(alias, audience, content, labels, advice, next, firedAt, extended);
+        return new Alert(alias, audience, content, labels, news, next, firedAt, extended);
     }
 
     /** Returns this alert resolved; {@code resolution} is null if the incident itself stays open. */
@@ -65,6 +70,6 @@ record Alert(
     }
 
     Alert resolve(Incident resolved) {
-        return new Alert(alias, audience, resolved, labels, Advice.NONE, revision + 1, firedAt, extended);
+        return new Alert(alias, audience, resolved, labels, News.NONE, revision + 1, firedAt, extended);
     }
 }

@@ -10,25 +10,19 @@ import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.config.ReceiverConfig.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a receiver's alert from an incident, and decides whether the change needs a notification. Pure. */
 record AlertRules(Receiver receiver, Incident incident, ClusterContext context) {
-
-    private static final Pattern NUMBER = Pattern.compile("\\b\\d[\\d.]*");
-
-    private static final String DESTRUCTIVE = "destructive step";
 
     private static final Comparator<IncidentCondition> MOST_SEVERE_FIRST =
             Comparator.comparing(IncidentCondition::severity).reversed();
@@ -56,7 +50,13 @@ record AlertRules(Receiver receiver, Incident incident, ClusterContext context) 
         if (incident.resolved()) {
             Resolution resolution = Objects.requireNonNullElse(incident.resolution(), Resolution.RECOVERED);
             boolean same = incident.id().equals(previous.content().id());
-            return previous.resolve(incident.at(), resolution, (same ? incident : previous.content()).causes());
+            return same
+                    ? previous.resolve(
+                            content(previous.severity(), previous.content().conditions())
+                                    .withCauses(incident.causes())
+                                    .resolvedAs(resolution, incident.at()))
+                    : previous.resolve(
+                            incident.at(), resolution, previous.content().causes());
         }
         // An incident that stays open without any firing condition is waiting for evidence of recovery.
         return incident.conditions().stream().anyMatch(IncidentCondition::firing)
@@ -118,13 +118,27 @@ record AlertRules(Receiver receiver, Incident incident, ClusterContext context) 
                 content,
                 // A cluster that is being removed has lost its labels, and its alert must keep them.
                 context.conditions().plan() == null ? previous.labels() : context.labels(),
-                previous.advice().with(advice(content)),
+                news(previous, content),
                 previous.revision(),
                 previous.firedAt(),
                 extended);
         return first || needsNotification(previous, next) ? next.revised(incident.at()) : next;
     }
 
+    private News news(Alert previous, Incident content) {
+        boolean silenced = content.conditions().stream().noneMatch(IncidentCondition::unplanned);
+        News known = previous.news();
+        if (!known.hasStatements() && (previous.revision() > 0 || silenced)) {
+            // An earlier release or another agent sent the alert, and left only its content.
+            known = News.NONE
+                    .with(Statement.madeBy(previous.content(), previous.content(), context.conditions()))
+                    .sent();
+        }
+        News next = known.with(Statement.madeBy(content, incident, context.conditions()));
+        return silenced ? next.silenced() : next;
+    }
+
+    /** Whether the change is sent at once. {@link Outbox} sends the {@link News} that has to wait. */
     private boolean needsNotification(Alert previous, Alert next) {
         Incident before = previous.content();
         Incident after = next.content();
@@ -132,36 +146,21 @@ record AlertRules(Receiver receiver, Incident incident, ClusterContext context) 
             // Alertmanager decides by itself whether an update is worth a notification.
             return !before.equals(after) || !previous.labels().equals(next.labels());
         }
-        boolean changed = receiver.kind() == Kind.WEBHOOK
-                ? !symptoms(before, IncidentCondition::firing).equals(symptoms(after, IncidentCondition::firing))
-                        || !before.watched().equals(after.watched())
-                : hasNewSymptom(before, after);
-        return changed
-                || before.severity() != after.severity()
-                || next.advice().hasNews()
-                || withdrawsDestructiveStep(previous, after);
-    }
-
-    /** Whether the change ends the alert, alters its severity, adds a page or follows a step that can lose data. */
-    static boolean isUrgent(Alert before, Alert after) {
-        Predicate<IncidentCondition> pages =
-                each -> each.unplanned() && each.severity().pages();
-        return before.resolved()
-                || after.resolved()
-                || before.severity() != after.severity()
-                || !symptoms(before.content(), pages).containsAll(symptoms(after.content(), pages))
-                || before.advice().latest().contains(DESTRUCTIVE);
+        if (receiver.config().allChanges() && !before.in(after.state()).equals(after)) {
+            return true;
+        }
+        boolean renamed = receiver.kind() == Kind.WEBHOOK && !before.watched().equals(after.watched());
+        return renamed || leftWindow(before, after) || next.news().waits().containsValue(Duration.ZERO);
     }
 
     static boolean hasNewSymptom(Incident before, Incident after) {
-        return !symptoms(before, IncidentCondition::unplanned)
-                .containsAll(symptoms(after, IncidentCondition::unplanned));
+        return !symptoms(before).containsAll(symptoms(after));
     }
 
-    private static Set<Object> symptoms(Incident content, Predicate<IncidentCondition> filter) {
+    private static Set<Object> symptoms(Incident content) {
         return content.conditions().stream()
-                .filter(filter)
-                .map(each -> List.of(each.topic(), each.severity(), each.unplanned(), each.flapping()))
+                .filter(IncidentCondition::unplanned)
+                .map(each -> List.of(each.topic(), each.severity(), each.flapping()))
                 .collect(Collectors.toSet());
     }
 
@@ -173,47 +172,16 @@ record AlertRules(Receiver receiver, Incident incident, ClusterContext context) 
         return after.conditions().stream().anyMatch(each -> each.unplanned() && planned.contains(each.topic()));
     }
 
-    /** A step that can lose data is withdrawn at once, even in favour of one that was sent before. */
-    private boolean withdrawsDestructiveStep(Alert previous, Incident after) {
-        return previous.advice().latest().contains(DESTRUCTIVE) && !isDestructive(after);
-    }
-
-    private boolean isDestructive(Incident content) {
-        return content.causes().stream().anyMatch(cause -> context.conditions().mayBeDestructive(cause.next()));
-    }
-
-    /** People get the causes of their conditions; programs also get the ranking and the steps, whose figures may vary. */
-    private Set<String> advice(Incident content) {
-        Set<String> keys = new HashSet<>();
-        if (receiver.kind() == Kind.WEBHOOK) {
-            keys.add("first " + name(content.firstCause()));
-            for (RankedCause cause : content.causes()) {
-                String step = NUMBER.matcher(cause.next()).replaceAll("");
-                keys.add(name(cause) + " " + cause.likelihood().word() + " " + cause.recovered() + " "
-                        + Integer.toHexString(step.hashCode()));
-            }
-        } else {
-            content.conditions().stream()
-                    .filter(IncidentCondition::unplanned)
-                    .forEach(each -> keys.add(name(content.causeOf(each))));
-        }
-        if (!keys.isEmpty() && isDestructive(content)) {
-            keys.add(DESTRUCTIVE);
-        }
-        return keys;
-    }
-
-    private static String name(RankedCause cause) {
-        return cause.cause() + cause.subjects();
-    }
-
     private Incident reducedTo(List<IncidentCondition> conditions) {
         return content(conditions.get(0).severity(), conditions);
     }
 
     private Incident content(Severity severity, List<IncidentCondition> conditions) {
-        List<RankedCause> causes =
-                conditions.stream().map(incident::causeOf).distinct().toList();
+        List<RankedCause> causes = incident.causes().stream()
+                .filter(cause -> conditions.stream()
+                        .anyMatch(each -> cause.equals(incident.causeOf(each))
+                                || (!cause.alternative() && cause.explains().contains(each.condition()))))
+                .toList();
         return new Incident(
                 incident.watched(),
                 incident.id(),
@@ -223,11 +191,10 @@ record AlertRules(Receiver receiver, Incident incident, ClusterContext context) 
                 null,
                 severity,
                 conditions,
-                causes.isEmpty()
-                        ? incident.causes()
-                        : incident.causes().stream().filter(causes::contains).toList(),
+                causes.isEmpty() ? incident.causes() : causes,
                 null,
-                incident.impact());
+                incident.impact(),
+                incident.durations());
     }
 
     private static IncidentCondition atMost(Severity limit, IncidentCondition condition) {
@@ -240,6 +207,7 @@ record AlertRules(Receiver receiver, Incident incident, ClusterContext context) 
                         condition.since(),
                         condition.firing(),
                         condition.heldBackBy(),
-                        condition.flapping());
+                        condition.flapping(),
+                        condition.recovering());
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Resolution;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,11 +24,6 @@ final class AlertTable {
 
     /** Bounds a webhook's undelivered resolutions per cluster. */
     private static final int MAX_RESOLUTIONS = 4;
-
-    /** After this many changes of an incident, a webhook gets those that are not urgent together, at most {@link #PACE} late. */
-    private static final int UNPACED_REVISIONS = 8;
-
-    private static final Duration PACE = Duration.ofSeconds(20);
 
     private static final List<Audience> AUDIENCES = List.of(Audience.values());
 
@@ -139,10 +135,17 @@ final class AlertTable {
         if (delivery == null) {
             delivery = new Delivery(channel, next);
             delivery.heldUntilNanos = heldUntilNanos;
+            boolean gathers = receiver.gathers()
+                    && !next.severity().pages()
+                    && !next.cluster().equals(ClusterConfig.AGENT);
+            delivery.gatheringUntilNanos = gathers ? nanos.getAsLong() + News.GATHERING.toNanos() : 0;
             delivery.untried = true;
             delivery.destination = destination;
             delivery.revisedNanos = nanos.getAsLong();
-        } else if (!delivery.isPending() && !next.resolved() && receipts.contradict(delivery.alert, incident)) {
+        } else if (!delivery.isPending()
+                && !next.resolved()
+                && delivery.alert.news().waits().isEmpty()
+                && receipts.contradict(delivery.alert, incident)) {
             next = next.revised(incident.at());
         } else if (next.equals(delivery.alert)) {
             return;
@@ -178,16 +181,11 @@ final class AlertTable {
         // The revisions of a new alert start again, and must not be mistaken for those of the resolution that it
         // replaces.
         delivery.alert = reopened ? next.withRevision(before.revision() + 1) : next;
-        delivery.updatedNanos = nanos.getAsLong();
+        delivery.trackNews(nanos.getAsLong());
         if (delivery.alert.revision() != before.revision()) {
-            boolean paced = receiver.kind() == Kind.WEBHOOK
-                    && delivery.opened
-                    && delivery.rejection == null
-                    && before.revision() >= UNPACED_REVISIONS
-                    && !AlertRules.isUrgent(before, next);
+
             if (before.revision() == delivery.delivered) {
-                delivery.revisedNanos = delivery.updatedNanos;
-                delivery.dueNanos = delivery.updatedNanos + PACE.toNanos();
+                delivery.revisedNanos = nanos.getAsLong();
             }
             // A failing message must not regain the first place with every change of its text.
             if (delivery.rejection != null
@@ -195,7 +193,7 @@ final class AlertTable {
                     || before.resolved() != next.resolved()) {
                 delivery.clearFailures();
             }
-            delivery.dueNanos = paced ? delivery.dueNanos : 0;
+            delivery.dueNanos = 0;
         }
         save(delivery);
     }

@@ -2,12 +2,12 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.HeldBackBy;
-import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.incident.summary.IncidentSummary;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,19 +42,26 @@ final class AlertText {
 
     static SortedMap<String, String> annotations(Alert alert, ClusterContext context) {
         Incident content = alert.content();
+        IncidentSummary summary =
+                new IncidentSummary(content, context.conditions().plan());
         IncidentCondition first = first(alert);
-        RankedCause cause = first == null ? content.firstCause() : content.causeOf(first);
-        String symptoms = content.conditions().stream()
-                .map(each -> context.conditions().summary(each) + (each.flapping() ? ", flapping" : ""))
-                .collect(Collectors.joining("; "));
+        RankedCause cause = summary.cause();
         SortedMap<String, String> annotations = new TreeMap<>(context.links(content, first));
-        Impact impact = content.impact();
-        String opening = impact == null ? content.watched() + ": " : impact.describe(content.watched()) + " Symptoms: ";
-        annotations.put("summary", first == null ? content.watched() : opening + symptoms);
-        annotations.put("description", first == null ? "" : context.conditions().description(first));
+        annotations.put("summary", summary.text());
+        annotations.put("symptoms", summary.otherSymptoms());
+        annotations.put(
+                "conditions",
+                content.conditions().stream()
+                        .map(IncidentCondition::condition)
+                        .distinct()
+                        .collect(Collectors.joining(", ")));
+        summary.symptoms().stream()
+                .findFirst()
+                .ifPresent(worst ->
+                        annotations.put("description", context.conditions().description(worst)));
         annotations.put("cause", first == null ? "" : describe(cause));
         annotations.put("evidence", String.join("; ", cause.supporting()));
-        annotations.put("next", cause.next());
+        annotations.put("next", summary.nextSteps());
         annotations.put("incident", content.id());
         annotations.put("status", status(alert));
         annotations.values().removeIf(String::isEmpty);

@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -22,13 +23,8 @@ record ConditionLookup(@Nullable WatchPlan plan) {
         return spec == null ? Audience.ON_CALL : spec.audience();
     }
 
-    /** Returns the summary followed by the condition's key and subject, by which runbooks and thresholds are found. */
-    String summary(IncidentCondition condition) {
-        String key = condition.condition();
-        String name = condition.subject() == null ? key : key + " on " + condition.subject();
-        return plan == null || plan.condition(key) == null
-                ? name
-                : plan.text().summary(key, condition.subject()) + " (" + name + ")";
+    boolean meansOutage(IncidentCondition condition) {
+        return plan == null || plan.availability(condition.condition()) != Availability.AFFECTED;
     }
 
     /** Whether the step could have been rendered from a remedy that can lose data. */

@@ -1,5 +1,9 @@
 package io.quorumwatch.notify;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One alert and how far its receiver has got with it. Only {@link #stored} survives a restart. Times are in nanoseconds since the start. */
@@ -26,7 +30,12 @@ final class Delivery {
     boolean untried;
 
     long revisedNanos;
-    long updatedNanos;
+
+    /** A first warning is not sent before this; 0 for any other alert. */
+    long gatheringUntilNanos;
+
+    /** Since when each statement has differed from the latest message. */
+    private final Map<String, Long> differsSinceNanos = new HashMap<>();
 
     /** No firing message is sent before this, because the alert comes from stored state that may be outdated. */
     long heldUntilNanos;
@@ -67,6 +76,36 @@ final class Delivery {
 
     boolean isPending() {
         return alert.revision() != delivered && (!retired || alert.resolved());
+    }
+
+    /** Starts and stops the wait of each difference. Call it whenever the alert has changed. */
+    void trackNews(long nanos) {
+        Set<String> differences = alert.news().waits().keySet();
+        differsSinceNanos.keySet().retainAll(differences);
+        differences.forEach(key -> differsSinceNanos.putIfAbsent(key, nanos));
+    }
+
+    /** Returns the differences from the latest message that have lasted long enough. */
+    List<String> dueNews(long nanos) {
+        trackNews(nanos);
+        return alert.news().waits().entrySet().stream()
+                .filter(wait -> nanos - differsSinceNanos.getOrDefault(wait.getKey(), nanos)
+                        >= wait.getValue().toNanos())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** A first warning whose symptoms are already gone waits longer, because its resolution says more. */
+    boolean isGathering(long nanos) {
+        if (gatheringUntilNanos == 0
+                || opened
+                || alert.resolved()
+                || alert.severity().pages()) {
+            return false;
+        }
+        boolean present = alert.content().conditions().stream()
+                .anyMatch(each -> each.firing() && (each.flapping() || !each.recovering()));
+        return nanos < gatheringUntilNanos + (present ? 0 : News.CONFIRMATION.toNanos());
     }
 
     /** Makes it due at once. */

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,12 +20,13 @@ interface MessageFormat {
     /** Renders the alert; {@code first} says that the receiver does not have it yet. */
     Map<String, Object> render(Alert alert, boolean first, ClusterContext context, Instant now);
 
-    /** The incident as on the event bus, with its labels, links and deduplication key. */
+    /** The incident as on the event bus, with its summary, labels, links and deduplication key. */
     static Map<String, Object> webhook(Alert alert, boolean first, ClusterContext context, Instant now) {
         Incident incident = alert.resolved()
                 ? alert.content()
                 : alert.content().in(first ? IncidentState.OPENED : IncidentState.CHANGED);
         Map<String, Object> json = new TreeMap<>(JsonForm.of(incident));
+        json.put("summary", new IncidentSummary(incident, context.conditions().plan()).text());
         json.put("dedup_key", AlertText.dedupKey(alert));
         json.put("labels", new TreeMap<>(alert.labels()));
         json.putAll(context.links(

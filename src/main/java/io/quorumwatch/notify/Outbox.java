@@ -23,9 +23,6 @@ final class Outbox {
     /** Alertmanager keeps alerts in memory only, so a resolution is repeated for this long. */
     static final Duration REPEAT_RESOLVED_FOR = Duration.ofMinutes(5);
 
-    /** A return to advice that was sent before is notified once it has been stable for this long. */
-    static final Duration ADVICE_SETTLES = Duration.ofMinutes(5);
-
     /** A resolution that the receiver keeps rejecting is dropped after this long. */
     static final Duration RETRY_RESOLVED_FOR = Duration.ofDays(1);
 
@@ -72,7 +69,7 @@ final class Outbox {
         long nanos = shared.nanos();
         Instant now = shared.clock().wall();
         List<Delivery> due = table.all();
-        due.forEach(each -> reviseSettledAdvice(each, nanos));
+        due.forEach(each -> reviseForNews(each, nanos));
         due.removeIf(each -> !isDue(each, nanos, now));
         due.sort(MOST_URGENT_FIRST);
         if (receiver.kind() == Kind.ALERTMANAGER) {
@@ -90,16 +87,24 @@ final class Outbox {
         return null;
     }
 
-    private void reviseSettledAdvice(Delivery delivery, long nanos) {
-        Alert alert = delivery.alert;
-        if (nanos - delivery.updatedNanos >= ADVICE_SETTLES.toNanos()
-                && alert.advice().outdated()) {
-            table.set(delivery, alert.revised(alert.content().at()));
+    private void reviseForNews(Delivery delivery, long nanos) {
+        List<String> due = delivery.dueNews(nanos);
+        if (!due.isEmpty()) {
+            Alert alert = delivery.alert;
+            table.set(
+                    delivery,
+                    alert.withNews(alert.news().forgetting(due))
+                            .revised(alert.content().at()));
         }
     }
 
     private boolean isDue(Delivery delivery, long nanos, Instant now) {
         if (nanos < delivery.dueNanos || (nanos < delivery.heldUntilNanos && !delivery.alert.resolved())) {
+            return false;
+        }
+        if (delivery.isGathering(nanos)) {
+            // If the warning ends meanwhile, its resolution still reports it.
+            delivery.untried = false;
             return false;
         }
         // Alertmanager ignores an end that lies in the future if it knows a later one.
@@ -147,6 +152,7 @@ final class Outbox {
         if (receipts.skipped(delivery.alert)) {
             table.drop(delivery, "another agent has sent a later incident");
         } else {
+            delivery.alert = delivery.alert.withNews(delivery.alert.news().sent());
             complete(delivery, delivery.alert, false);
         }
         return true;
@@ -197,6 +203,8 @@ final class Outbox {
         Map<Delivery, Alert> alerts = new LinkedHashMap<>();
         List<String> bodies = new ArrayList<>();
         for (Delivery each : deliveries) {
+            // The message has the latest content, and so includes the news that was still waiting.
+            each.alert = each.alert.withNews(each.alert.news().sent());
             Alert alert = each.alert;
             boolean opened = each.opened || receipts.open(alert.content(), alert.audience()) != null;
             alerts.put(each, alert);

@@ -130,7 +130,7 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
         if (receiver.kind() == Kind.ALERTMANAGER
                 || current.stream()
                         .anyMatch(each ->
-                                each.isPending() || each.alert.advice().outdated() || !hasReceipt(each.alert))) {
+                                each.isPending() || !each.alert.news().waits().isEmpty() || !hasReceipt(each.alert))) {
             return;
         }
         for (Delivery each : current) {

@@ -68,6 +68,11 @@ record Receiver(String id, String key, boolean sharesUrl, String source, Receive
                         .anyMatch(each -> routes(alert.cluster(), alert.labels(), each));
     }
 
+    /** Whether it gets only news. Alertmanager groups and delays alerts by itself. */
+    boolean gathers() {
+        return kind() != Kind.ALERTMANAGER && !config.allChanges();
+    }
+
     MessageFormat format() {
         return switch (kind()) {
             case ALERTMANAGER -> MessageFormat::alertmanager;

@@ -28,12 +28,12 @@ final class SlackFormat implements MessageFormat {
                 : (first ? "Firing" : "Updated") + " (" + alert.severity().word() + ")";
         List<Object> blocks = new ArrayList<>();
         blocks.add(Map.of("type", "header", "text", plain(status + ": " + incident.watched(), MAX_HEADER)));
-        addSection(blocks, "Summary", text.get("summary"));
-        addSection(blocks, "Status", text.get("status"));
-        addSection(blocks, "Cause", text.get("cause"));
+        addSection(blocks, "", text.get("summary"));
+        addSection(blocks, "", text.get("status"));
         if (!incident.resolved()) {
-            addSection(blocks, "Next step", text.get("next"));
-            addSection(blocks, "Evidence", text.get("evidence"));
+            addSection(blocks, "Next step\n", text.get("next"));
+            addSection(blocks, "Symptoms\n", text.get("symptoms"));
+            addSection(blocks, "Evidence\n", text.get("evidence"));
         }
         blocks.add(Map.of("type", "context", "elements", footer(alert, text)));
         return Map.of(
@@ -48,10 +48,12 @@ final class SlackFormat implements MessageFormat {
         List<Object> elements = new ArrayList<>();
         addLink(elements, "Open incident", text.get(ClusterContext.INCIDENT_URL));
         addLink(elements, "Runbook", text.get(ClusterContext.RUNBOOK_URL));
+
         StringJoiner identity = new StringJoiner(", ").add(alert.content().id());
         if (alert.audience() != null && alert.audience() != Audience.ON_CALL) {
             identity.add("audience=" + alert.audience().word());
         }
+        identity.add("cause=" + alert.content().firstCause().cause());
         new TreeMap<>(alert.labels()).forEach((name, value) -> identity.add(name + "=" + value));
         elements.add(plain(identity.toString(), MAX_TEXT));
         return elements;
@@ -59,7 +61,7 @@ final class SlackFormat implements MessageFormat {
 
     private static void addSection(List<Object> blocks, String title, @Nullable String text) {
         if (text != null) {
-            blocks.add(Map.of("type", "section", "text", plain(title + "\n" + text, MAX_TEXT)));
+            blocks.add(Map.of("type", "section", "text", plain(title + text, MAX_TEXT)));
         }
     }
 

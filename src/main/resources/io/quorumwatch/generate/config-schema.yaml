@@ -223,6 +223,7 @@ webhook:
   keys:
     <<: *endpoint
     secret-file: {is: text, description: "File with the key for the HMAC in the X-Quorumwatch-Signature header."}
+    all-changes: {is: flag, description: "Send every change of an incident at once, including minor ones. Default: false."}
     match: &match {is: match, description: "Selects the incidents for this receiver. Default: all."}
 
 slack:

@@ -121,6 +121,6 @@ class AgentAlertsTest {
         world.heartbeatFails = true;
 
         assertThat(heartbeatsIn(60)).isGreaterThan(3);
-        assertThat(world.slack.last().json().encode()).contains("notifier-failing on heartbeat");
+        assertThat(world.slack.last().json().encode()).contains("notification delivery is failing (heartbeat)");
     }
 }

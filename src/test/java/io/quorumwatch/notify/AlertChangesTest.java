@@ -30,7 +30,7 @@ class AlertChangesTest {
 
     private void fire(IncidentCondition... conditions) {
         world.fire("kv", conditions);
-        world.advance(30);
+        world.advance(35);
     }
 
     private void recover() {
@@ -61,14 +61,14 @@ class AlertChangesTest {
     }
 
     @Test
-    void aClearedConditionIsNewWhenItReturns() {
+    void aSymptomThatComesOrGoesIsNoNews() {
         IncidentCondition lagging = Trouble.firing("member-lagging", Severity.WARNING);
         fire(WARNING, lagging);
         fire(WARNING);
         fire(WARNING, lagging);
 
-        assertThat(world.slack.news()).containsExactly("kv warning", "kv warning");
-        assertThat(world.webhook.news()).hasSize(3);
+        assertThat(world.slack.news()).containsExactly("kv warning");
+        assertThat(world.webhook.news()).containsExactly("kv warning");
         assertThat(world.pagerDuty.news()).isEmpty();
     }
 
@@ -124,7 +124,7 @@ class AlertChangesTest {
         fire(planned(OUTAGE), WARNING);
 
         assertThat(world.webhook.last().json().getString("state")).isEqualTo("opened");
-        assertThat(world.alertmanager.last().json().getJsonObject("annotations").getString("summary"))
+        assertThat(world.alertmanager.last().json().getJsonObject("annotations").getString("conditions"))
                 .contains("member-down")
                 .doesNotContain("quorum-lost");
         assertThat(world.pagerDuty.news()).isEmpty();
@@ -171,20 +171,16 @@ class AlertChangesTest {
     }
 
     @Test
-    void aWebhookGetsManyMinorChangesTogetherButEachPageAtOnce() {
+    void aWebhookGetsNoMinorChangesButEachAudiencesPageAtOnce() {
         for (int i = 0; i < 45; i++) {
             world.fire("kv", OUTAGE, Trouble.firing(i % 2 == 0 ? "member-lagging" : "member-down", Severity.WARNING));
             world.advance(1);
         }
-        assertThat(world.webhook.news()).hasSize(9);
+        assertThat(world.webhook.news()).hasSize(1);
 
         world.fire("kv", OUTAGE, BREACH);
         world.advance(1);
         assertThat(world.webhook.last().json().encode()).contains("escalation");
-
-        world.fire("kv", OUTAGE, BREACH, Trouble.firing("bond-missing", Severity.WARNING));
-        world.advance(21);
-        assertThat(world.webhook.last().json().encode()).contains("bond-missing");
 
         world.fire("kv", OUTAGE, BREACH);
         world.recover("kv");
@@ -200,27 +196,26 @@ class AlertChangesTest {
                 .findFirst()
                 .orElseThrow()
                 .template();
-        for (String step : List.of("Wait.", destructive, "Wait.", destructive, "Wait.")) {
+        for (String step : List.of(destructive, "Wait.", destructive, "Wait.")) {
             world.diagnose("kv", Trouble.cause("data-corrupted", step), OUTAGE);
             world.advance(5);
         }
 
         assertThat(List.of(world.webhook, world.slack, world.pagerDuty)).allSatisfy(each -> {
-            assertThat(each.news()).hasSize(3);
+            assertThat(each.news()).hasSize(2);
             assertThat(each.last().json().encode()).contains("Wait.");
         });
     }
 
     @Test
     void aFlappingFaultIsAnnouncedOnce() {
-        fire(OUTAGE);
         IncidentCondition flapping =
                 new IncidentCondition("quorum-lost", null, Severity.PAGE, Trouble.START, true, null, true);
         fire(flapping);
         fire(flapping);
 
-        assertThat(world.slack.news()).hasSize(2);
-        assertThat(world.slack.last().json().encode()).contains("flapping", "keeps returning");
+        assertThat(world.slack.news()).hasSize(1);
+        assertThat(world.slack.last().json().encode()).contains("keeps returning");
     }
 
     @Test

@@ -40,11 +40,12 @@ class AlertTest {
                 .containsExactly("on-call page", "security warning");
         assertThat(alerts.get(0).annotations()).containsEntry("next", "Start m1");
         assertThat(alerts.get(0).annotations().get("summary"))
-                .contains("member-down")
+                .contains("is down or unreachable (m1)")
                 .doesNotContain("logins");
         assertThat(alerts.get(0).annotations().get("description")).contains("8").doesNotContain("3");
         assertThat(alerts.get(1).annotations())
-                .containsEntry("summary", "kv: m1 rejects logins (logins-rejected on m1)")
+                .containsEntry("summary", "kv: m1 rejects logins.")
+                .containsEntry("conditions", "logins-rejected")
                 .containsEntry("description", "More than 20 logins were rejected.")
                 .containsEntry("next", "Review the audit log");
     }

@@ -166,7 +166,7 @@ class DeliveryFaultsTest {
             world.fire("kv", OUTAGE, WARNING);
         };
         world.fire("kv", WARNING);
-        world.advance(5);
+        world.advance(15);
 
         assertThat(world.webhook.messages)
                 .extracting(each -> each.json().getString("state"))

@@ -1,0 +1,124 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.bus.HeldBackBy;
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.health.restart.RestartCaveats;
+import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.state.Serving;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The kinds of statement that a receiver must hear about. Whatever else changes in an incident is no news. */
+enum Statement {
+    /** The alert is at least this severe. */
+    SEVERITY,
+    /** Something pages this audience. */
+    PAGE,
+    /** The cluster is down, or may serve wrong data. */
+    OUTAGE,
+    /** There is no proof that the cluster serves. */
+    NOT_PROVEN,
+    /** This member fails. */
+    MEMBER,
+    /** This settled cause is present. */
+    CAUSE,
+    /** No cause is known for this condition. */
+    UNEXPLAINED,
+    /** This step stops a member that serves, or can lose data. */
+    DISRUPTIVE_STEP;
+
+    /** The figures in a step vary while the step stays the same. */
+    private static final Pattern FIGURE = Pattern.compile("(?<= )\\d[\\d.]*");
+
+    /** Returns the key under which this statement about the subject is compared and stored. */
+    String key(String subject) {
+        return name() + ":" + subject;
+    }
+
+    /** Returns the kind of a key; null for one that an earlier release stored. */
+    static @Nullable Statement kindOf(String key) {
+        return Stream.of(values())
+                .filter(kind -> key.startsWith(kind.key("")))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Returns the keys of all that an alert states.
+     *
+     * @param content the part of the incident that the alert reports
+     */
+    static Set<String> madeBy(Incident content, Incident incident, ConditionLookup lookup) {
+        Set<String> keys = new TreeSet<>();
+        EnumSet.range(Severity.INFO, content.severity()).forEach(each -> keys.add(SEVERITY.key(each.word())));
+        Impact impact = Objects.requireNonNullElse(content.impact(), new Impact(Impact.Service.SERVING, Map.of()));
+        if (impact.service() != Impact.Service.SERVING && !isOutagePlanned(incident, lookup)) {
+            keys.add(NOT_PROVEN.key(""));
+            if (impact.service() != Impact.Service.UNKNOWN) {
+                keys.add(OUTAGE.key(impact.service().word()));
+            }
+        }
+        IncidentSummary summary = new IncidentSummary(content, lookup.plan());
+        for (IncidentCondition each : content.conditions()) {
+            if (each.unplanned() && each.severity().pages()) {
+                keys.add(PAGE.key(lookup.audience(each).word()));
+            }
+            String member = each.subject();
+            if (each.unplanned() && member != null && failsByItself(member, impact)) {
+                keys.add(MEMBER.key(member));
+            }
+            if (each.unplanned()
+                    && !each.recovering()
+                    && content.causeOf(each).cause().equals(RankedCause.UNKNOWN)) {
+                keys.add(UNEXPLAINED.key(each.condition()));
+            }
+        }
+
+        for (RankedCause cause : summary.causes().isEmpty() ? List.of(summary.cause()) : summary.causes()) {
+            addCause(cause, lookup, keys);
+        }
+        return keys;
+    }
+
+    private static boolean isOutagePlanned(Incident incident, ConditionLookup lookup) {
+        return incident.conditions().stream().anyMatch(each -> each.heldBackBy() == HeldBackBy.PLANNED_WORK)
+                && incident.conditions().stream().noneMatch(each -> each.unplanned() && lookup.meansOutage(each));
+    }
+
+    /** In an outage every member fails, which says nothing about any one of them. */
+    private static boolean failsByItself(String member, Impact impact) {
+        String reason = impact.members().get(member);
+        return reason != null
+                && (impact.service() == Impact.Service.SERVING || reason.equals(Serving.Reason.DOWN.word()));
+    }
+
+    private static void addCause(RankedCause cause, ConditionLookup lookup, Set<String> keys) {
+        // An older agent of the fleet has no headlines, and does not mark its steps.
+        boolean unmarked = cause.headline() == null && !cause.cause().equals(RankedCause.UNKNOWN);
+        if (cause.disruptive() || (unmarked && lookup.mayBeDestructive(cause.next()))) {
+            String step = RestartCaveats.removeFrom(cause.next());
+            String fingerprint = Signature.fingerprint(FIGURE.matcher(step).replaceAll(""));
+            keys.add(DISRUPTIVE_STEP.key(fingerprint));
+            if (step.equals(cause.next())) {
+                keys.add(DISRUPTIVE_STEP.key(fingerprint + " is not refused"));
+            }
+        }
+        if (!cause.recovered()
+                && !Set.of(RankedCause.UNKNOWN, Cause.PLANNED_WORK).contains(cause.cause())) {
+            keys.add(CAUSE.key(cause.cause()));
+            cause.subjects().forEach(subject -> keys.add(MEMBER.key(subject)));
+        }
+    }
+}

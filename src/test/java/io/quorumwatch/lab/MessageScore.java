@@ -1,0 +1,68 @@
+package io.quorumwatch.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.lab.score.Truth;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/** Scores the notifications of the stored lab trials that have a single fault. Thread-safe. */
+public final class MessageScore {
+
+    private final List<Integer> counts = new ArrayList<>();
+    private final List<String> wrong = new ArrayList<>();
+    private int named;
+
+    /** Ignores a recording that is no such trial. A restart by the lab is a second fault, and ends the count. */
+    public synchronized void add(Path recording, List<Incident> messages) throws IOException {
+        String directory = recording.getParent().getFileName().toString();
+        String system = directory.equals("lab") ? "etcd" : directory.replace("lab-", "");
+        if (!directory.startsWith("lab") || !Systems.names().contains(system)) {
+            return;
+        }
+        Truth truth = new ObjectMapper().readValue(recording.resolve(Truth.FILE).toFile(), Truth.class);
+        long until = truth.restarts().stream()
+                .mapToLong(Truth.Restart::stoppedAt)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        List<Incident> sent = messages.stream()
+                .filter(each -> each.at().toEpochMilli() < until)
+                .toList();
+        if (truth.faults().size() != 1 || sent.isEmpty()) {
+            return;
+        }
+        // A recording that ends before the resolution still owes it.
+        counts.add(sent.size() + (sent.get(sent.size() - 1).resolved() ? 0 : 1));
+        Set<String> accepted = Systems.named(system, Path.of(system))
+                .acceptedCauses(truth.faults().get(0).kind());
+        sent.stream()
+                .map(each -> each.firstCause().cause())
+                .filter(cause -> !cause.equals(RankedCause.UNKNOWN))
+                .findFirst()
+                .ifPresent(cause -> {
+                    named++;
+                    if (!accepted.contains(cause)) {
+                        wrong.add(directory + "/" + recording.getFileName() + ": " + cause);
+                    }
+                });
+    }
+
+    public synchronized void verify() {
+        Collections.sort(counts);
+        int median = counts.get(counts.size() / 2);
+        String figures = "%d single faults: median %d messages, maximum %d; first named cause wrong in %d of %d: %s"
+                .formatted(counts.size(), median, Collections.max(counts), wrong.size(), named, wrong);
+        System.out.println(figures);
+        assertThat(median).as(figures).isLessThanOrEqualTo(3);
+        assertThat(Collections.max(counts)).as(figures).isLessThanOrEqualTo(6);
+        assertThat(wrong).as(figures).hasSizeLessThanOrEqualTo(named / 10);
+        assertThat(named).as(figures).isGreaterThan(counts.size() * 9 / 10);
+    }
+}

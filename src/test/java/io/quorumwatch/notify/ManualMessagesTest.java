@@ -1,0 +1,62 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.notify.ModelReceiver.Message;
+import io.quorumwatch.replay.Replayed;
+import io.quorumwatch.testing.ManualBlocks;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the manual's example messages equal to what a recorded outage of real etcd sends. UPDATE_DOCS=1 rewrites them. */
+class ManualMessagesTest {
+
+    @Test
+    void theManualShowsWhatReceiversGet() throws IOException {
+        Replayed replayed = Replayed.of("lab/kill-majority");
+        Simulation world = new Simulation(1, "kv");
+        world.time.moveWall(Duration.between(world.time.wall(), replayed.start()));
+        for (Incident incident : replayed.incidents()) {
+            world.time.advance(Duration.between(world.time.wall(), incident.at()));
+            String json = new JsonObject(JsonForm.of(incident)).encode().replace(incident.watched(), "kv");
+            world.publish(JsonForm.read(Incident.class, new JsonObject(json).getMap()));
+        }
+        world.advance(5);
+
+        ManualBlocks.assertCurrent("alerting.md", "slack-page", quote(page(world.slack)));
+        ManualBlocks.assertCurrent("alerting.md", "slack-resolution", quote(world.slack.last()));
+        ManualBlocks.assertCurrentCode(
+                "webhooks.md", "body", "json", shortened(page(world.webhook).json()));
+    }
+
+    private static Message page(ModelReceiver receiver) {
+        return receiver.messages.stream()
+                .filter(each -> each.severity() == Severity.PAGE)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String quote(Message slack) {
+        List<String> paragraphs = new ArrayList<>();
+        for (Object each : slack.json().getJsonArray("blocks")) {
+            JsonObject text = ((JsonObject) each).getJsonObject("text");
+            if (text != null) {
+                String plain = text.getString("text").replace("\n", "<br>");
+                paragraphs.add(paragraphs.isEmpty() ? "> **" + plain + "**" : "> " + plain);
+            }
+        }
+        return String.join("\n>\n", paragraphs) + "\n\n";
+    }
+
+    private static String shortened(JsonObject body) {
+        JsonObject copy = body.copy();
+        copy.put("findings", JsonArray.of(copy.getJsonArray("findings").getValue(0)));
+        return copy.encodePrettily().replace("\" : ", "\": ");
+    }
+}

@@ -1,0 +1,133 @@
+package io.quorumwatch.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.notify.ModelReceiver.Message;
+import io.quorumwatch.replay.HealthChange;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Sends a recording's incidents through the notifier, and checks what the receivers get. */
+public final class MessagePromises {
+
+    /** Slack takes one message per second. */
+    private static final Duration RATE_LIMIT = Duration.ofMillis(1100);
+
+    /** An incident follows its cluster's health at its next evaluation. */
+    private static final Duration EVALUATION = Duration.ofSeconds(2);
+
+    private static final Path TRANSCRIPTS = Path.of("target", "test-logs", "messages");
+
+    private final Simulation world = new Simulation(1);
+    private final List<HealthChange> health = new ArrayList<>();
+    private final Map<String, Instant> pagedAt = new HashMap<>();
+    private @Nullable Instant start;
+
+    public MessagePromises(Collection<WatchPlan> plans) {
+        plans.forEach(world::watch);
+    }
+
+    public void add(HealthChange change) {
+        advanceTo(change.at());
+        health.add(change);
+    }
+
+    public void add(Incident incident) {
+        advanceTo(incident.at());
+        world.publish(incident);
+        if (incident.conditions().stream()
+                .anyMatch(each -> each.firing()
+                        && each.heldBackBy() == null
+                        && each.severity().pages())) {
+            pagedAt.putIfAbsent(incident.id(), incident.at());
+        }
+    }
+
+    /** Checks the messages, leaves a transcript for reading, and returns the incidents that a webhook got. */
+    public List<Incident> verify(String name) throws IOException {
+        world.advance((int) News.GATHERING.toSeconds() + 2);
+        Files.createDirectories(TRANSCRIPTS);
+        Files.write(
+                TRANSCRIPTS.resolve(name + ".txt"),
+                world.webhook.messages.stream().map(this::line).toList());
+        pagedAt.forEach((id, at) -> assertThat(world.receivers)
+                .allSatisfy(receiver -> assertThat(receiver.messages)
+                        .as("%s gets the page of %s at once", receiver.kind, id)
+                        .anyMatch(message -> message.severity() != null
+                                && message.severity().pages()
+                                && !message.at().isAfter(at.plus(RATE_LIMIT))
+                                && message.json().encode().contains(id))));
+        world.webhook.messages.forEach(message -> check(message, message.json().getString("summary")));
+        for (Message message : world.pagerDuty.messages) {
+            if (message.severity() != null) {
+                JsonObject details = message.json().getJsonObject("payload").getJsonObject("custom_details");
+                check(message, details.getString("summary") + " " + details.getString("symptoms", ""));
+            }
+        }
+        world.slack.messages.forEach(
+                message -> check(message, message.json().getString("text").split(": ", 2)[1]));
+        return world.webhook.messages.stream().map(MessagePromises::incident).toList();
+    }
+
+    private void check(Message message, String text) {
+        String cluster = message.cluster();
+        assertThat(text).doesNotContain("{", "null", "..");
+        if (text.startsWith(cluster + " is serving")) {
+            assertThat(text).doesNotContain("no quorum", "has lost quorum", "no member serves", "has no leader");
+        }
+        if (text.startsWith(cluster + " is serving") || text.startsWith(cluster + " has recovered")) {
+            assertThat(healthAt(message)).as(text).anyMatch(HealthStatus::healthy);
+        } else if (text.startsWith(cluster + " is down")) {
+            assertThat(text).doesNotContain("one more failure");
+            assertThat(healthAt(message)).as(text).contains(HealthStatus.NOT_READY);
+        }
+    }
+
+    private List<HealthStatus> healthAt(Message message) {
+        List<HealthStatus> statuses = new ArrayList<>();
+        for (HealthChange change : health) {
+            if (change.watched().equals(message.cluster()) && !change.at().isAfter(message.at())) {
+                if (change.at().isBefore(message.at().minus(EVALUATION))) {
+                    statuses.clear();
+                }
+                statuses.add(change.status());
+            }
+        }
+        return statuses;
+    }
+
+    private String line(Message message) {
+        return "%5d %s: %s%n      %s"
+                .formatted(
+                        Duration.between(start, message.at()).toSeconds(),
+                        message.json().getString("severity"),
+                        message.json().getString("summary"),
+                        incident(message).firstCause().next());
+    }
+
+    private static Incident incident(Message message) {
+        return JsonForm.read(Incident.class, message.json().getMap());
+    }
+
+    private void advanceTo(Instant time) {
+        if (start == null) {
+            start = time;
+            world.time.moveWall(Duration.between(world.time.wall(), time));
+        }
+        world.time.advance(Duration.between(world.time.wall(), time));
+    }
+}
