@@ -64,7 +64,7 @@ public final class JavaLint {
         if (lint.failed) {
             System.exit(1);
         }
-        System.out.println("No errors or warnings");
+        System.out.println("Lint passed");
     }
 
     /** The warning checks take most of the time, so the excluded files are compiled without them. */
