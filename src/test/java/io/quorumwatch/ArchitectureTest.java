@@ -151,6 +151,8 @@ class ArchitectureTest {
         Set<String> supported = Set.of("AgentOptions", "ClientCheck", "Durations");
         Set<String> internal = Set.of(
                 "AllowedHosts",
+                "Deadline",
+                "ErrorTrace",
                 "GuardConfig",
                 "KubernetesConfig",
                 "LoopMonitor",
@@ -158,6 +160,7 @@ class ArchitectureTest {
                 "PeerUrls",
                 "Pod",
                 "Prose",
+                "RequestFailure",
                 "Texts",
                 "TlsFault");
         try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {

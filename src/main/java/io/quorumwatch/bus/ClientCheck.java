@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param seconds how long it took
  * @param error the server's own explanation, or else why there was no response; null if the check passed
  * @param fault the kind of error; null if the check passed or got no response, or if the error is not recognized
+ * @param cause why there was no response; null if there was one, and in recordings of releases up to 0.3.0
  */
 public record ClientCheck(
         Kind kind,
@@ -17,7 +18,13 @@ public record ClientCheck(
         Instant at,
         double seconds,
         @Nullable String error,
-        @Nullable Fault fault) {
+        @Nullable Fault fault,
+        @Nullable RequestFailure cause) {
+
+    public ClientCheck(
+            Kind kind, Outcome outcome, Instant at, double seconds, @Nullable String error, @Nullable Fault fault) {
+        this(kind, outcome, at, seconds, error, fault, null);
+    }
 
     public ClientCheck(Kind kind, Outcome outcome, Instant at, double seconds, @Nullable String error) {
         this(kind, outcome, at, seconds, error, null);

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@link MemberReading}</td><td>kind ("reading"), watched, member, role, asked_at, answered_at, failure (its word, or null),
  *     extra, restarted, signals (an object by {@link Signal#word()}), links (an object, true where up), identity, group, network,
  *     named_signals (those that the profile defines; left out when empty),
- *     error, complaint, status (the components of {@link MemberStatus} in snake case; left out when nothing is known)</td></tr>
+ *     error, complaint, status (the components of {@link MemberStatus} in snake case; left out when nothing is known),
+ *     cause (the components of {@link RequestFailure}; left out unless the scrape failed)</td></tr>
  * <tr><td>{@link Verdict}</td><td>kind ("verdict"), at, watched, concern, condition, subject, state, previous, severity, since, reason,
  *     evidence</td></tr>
  * <tr><td>{@link HealthReport}</td><td>the body of {@code /health}: schema_version, status, generated_at, causes, details, components by

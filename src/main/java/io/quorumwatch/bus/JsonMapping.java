@@ -1,5 +1,6 @@
 package io.quorumwatch.bus;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -58,9 +59,17 @@ final class JsonMapping {
             .addMixIn(IncidentCondition.class, ConditionDefaults.class)
             .addMixIn(LogEvent.class, EventNames.class)
             .addMixIn(RankedCause.class, CauseNames.class)
+            .addMixIn(MemberReading.class, OptionalCause.class)
+            .addMixIn(MemberStatus.Connection.class, OptionalCause.class)
+            .addMixIn(ClientCheck.class, OptionalCause.class)
             .build();
 
     private JsonMapping() {}
+
+    interface OptionalCause {
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        RequestFailure cause();
+    }
 
     interface DoubtNames {
         @JsonProperty("lost_ms")

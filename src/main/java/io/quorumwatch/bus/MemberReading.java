@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     answer; null when there is a page or no more is known
  * @param complaint what the member itself calls wrong, for people, in at most 200 characters; null when it complains of nothing
  * @param status probe results, membership and alarms; {@link MemberStatus#NONE} when the scrape failed
+ * @param cause the failure as a type; null exactly if {@code failure} is
  */
 public record MemberReading(
         String watched,
@@ -42,7 +43,8 @@ public record MemberReading(
         @Nullable String network,
         @Nullable String error,
         @Nullable String complaint,
-        MemberStatus status)
+        MemberStatus status,
+        @Nullable RequestFailure cause)
         implements BusMessage {
 
     /** The {@link #error} of a look whose time ran out before there was a connection. */
@@ -56,6 +58,47 @@ public record MemberReading(
 
     public MemberReading {
         links = Map.copyOf(links);
+        if (cause == null && failure != null) {
+            cause = RequestFailure.fromText(failure, error);
+        }
+    }
+
+    /** Recovers the cause from {@code failure} and {@code error}. */
+    public MemberReading(
+            String watched,
+            String member,
+            String role,
+            Instant askedAt,
+            Instant answeredAt,
+            @Nullable ScrapeFailure failure,
+            boolean extra,
+            boolean restarted,
+            Signals signals,
+            Map<String, Boolean> links,
+            @Nullable String identity,
+            @Nullable String group,
+            @Nullable String network,
+            @Nullable String error,
+            @Nullable String complaint,
+            MemberStatus status) {
+        this(
+                watched,
+                member,
+                role,
+                askedAt,
+                answeredAt,
+                failure,
+                extra,
+                restarted,
+                signals,
+                links,
+                identity,
+                group,
+                network,
+                error,
+                complaint,
+                status,
+                null);
     }
 
     /** A reading without a status. */
@@ -190,7 +233,8 @@ public record MemberReading(
                 network,
                 error,
                 complaint,
-                otherStatus);
+                otherStatus,
+                cause);
     }
 
     /**
@@ -213,7 +257,7 @@ public record MemberReading(
     /** Whether no connection came about, and nobody refused one: the member's host may be gone, or the way to it. */
     public boolean reachesNobody() {
         return failure == ScrapeFailure.UNREACHABLE
-                || (failure == ScrapeFailure.TIMEOUT && NO_CONNECTION.equals(error));
+                || (cause != null && cause.kind() == RequestFailure.Kind.CONNECT_TIMEOUT);
     }
 
     /** Whether the look proves that the process does not listen, see {@link ScrapeFailure#provesProcessGone()}. */

@@ -173,13 +173,31 @@ public record MemberStatus(
      * @param error details of the failure
      * @param certificateExpiry from the latest successful TLS handshake, which may be an earlier one
      * @param clientCertificateExpiry of the certificate that the agent presented in that handshake; null if it presented none
+     * @param cause the failure as a type; null exactly if {@code failure} is
      */
     public record Connection(
             Instant at,
             @Nullable ScrapeFailure failure,
             @Nullable String error,
             @Nullable Instant certificateExpiry,
-            @Nullable Instant clientCertificateExpiry) {
+            @Nullable Instant clientCertificateExpiry,
+            @Nullable RequestFailure cause) {
+
+        public Connection {
+            if (cause == null && failure != null) {
+                cause = RequestFailure.fromText(failure, error);
+            }
+        }
+
+        /** Recovers the cause from {@code failure} and {@code error}. */
+        public Connection(
+                Instant at,
+                @Nullable ScrapeFailure failure,
+                @Nullable String error,
+                @Nullable Instant certificateExpiry,
+                @Nullable Instant clientCertificateExpiry) {
+            this(at, failure, error, certificateExpiry, clientCertificateExpiry, null);
+        }
 
         /** An attempt without a client certificate. */
         public Connection(

@@ -3,7 +3,7 @@ package io.quorumwatch.bus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a TLS handshake failed. Readings and recordings carry it in their error text, so the descriptions are a stored format
+ * Why a TLS handshake failed. Older recordings carry it in their error text, so the descriptions are a stored format
  * and must not change.
  */
 public enum TlsFault {
@@ -14,7 +14,9 @@ public enum TlsFault {
     NO_TLS("the server does not use TLS"),
     REJECTED("the server rejected the handshake"),
     /** A rejection, whose alert asks for a certificate. */
-    CLIENT_CERTIFICATE("(it requires a trusted client certificate; set cert-file)");
+    CLIENT_CERTIFICATE("(it requires a trusted client certificate; set cert-file)"),
+    /** There was no handshake, and the server reacted as one does to plain HTTP on a TLS port. */
+    MAY_BE_REQUIRED("; the member may require https");
 
     private final String description;
 
@@ -28,6 +30,9 @@ public enum TlsFault {
 
     /** Null if the failure is not one of TLS, or is not recognized. */
     public static @Nullable TlsFault of(@Nullable ScrapeFailure failure, @Nullable String error) {
+        if (error != null && error.endsWith(MAY_BE_REQUIRED.description)) {
+            return MAY_BE_REQUIRED;
+        }
         TlsFault found = null;
         for (TlsFault fault : values()) {
             found = failure == ScrapeFailure.TLS && error != null && error.contains(fault.description) ? fault : found;

@@ -91,7 +91,8 @@ public final class KubernetesApi {
                 .compose(server -> client.request(new RequestOptions(server)
                                 .setURI(server.getURI() + path)
                                 .setConnectTimeout(TIMEOUT.toMillis()))
-                        .recover(failure -> Future.failedFuture(new IOException(TlsTrouble.of(failure), failure))))
+                        .recover(failure -> Future.failedFuture(
+                                new IOException(Failure.classify(failure).message(), failure))))
                 .compose(request -> request.exceptionHandler(ignored -> {})
                         .send()
                         .compose(reader)

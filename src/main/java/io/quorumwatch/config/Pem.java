@@ -3,14 +3,9 @@ package io.quorumwatch.config;
 import io.quorumwatch.internal.PemStores;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
-import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * configuration, and what it takes is taken.
  */
 public final class Pem {
-
-    private static final byte[] PROBE = "a probe".getBytes(StandardCharsets.US_ASCII);
 
     private final FilePaths files;
 
@@ -66,9 +59,7 @@ public final class Pem {
         }
         try {
             KeyStore store = PemStores.keyStore(content(file), content(certificates));
-            String alias = store.aliases().nextElement();
-            PrivateKey key = (PrivateKey) store.getKey(alias, PemStores.password());
-            if (belong(key, store.getCertificate(alias).getPublicKey())) {
+            if (PemStores.keyMatches(store)) {
                 return file;
             }
             // In the middle of a rotation the one is new already and the other is not.
@@ -92,25 +83,5 @@ public final class Pem {
 
     private static Buffer content(Path file) throws IOException {
         return Buffer.buffer(FilePaths.content(file));
-    }
-
-    /** Whether what the one signs is what the other verifies. */
-    private static boolean belong(PrivateKey key, PublicKey certified) throws GeneralSecurityException {
-        Signature signature = Signature.getInstance(
-                key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256with" + key.getAlgorithm());
-        signature.initSign(key);
-        signature.update(PROBE);
-        byte[] signed = signature.sign();
-        signature.initVerify(certified);
-        signature.update(PROBE);
-        return verifies(signature, signed);
-    }
-
-    private static boolean verifies(Signature signature, byte[] signed) {
-        try {
-            return signature.verify(signed);
-        } catch (GeneralSecurityException ofAnotherSize) {
-            return false;
-        }
     }
 }

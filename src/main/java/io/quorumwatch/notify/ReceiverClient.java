@@ -2,8 +2,8 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.client.Failure;
 import io.quorumwatch.client.Requests;
-import io.quorumwatch.client.TlsTrouble;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.Secret;
@@ -145,7 +145,7 @@ final class ReceiverClient implements Transport {
             return "no response within " + TIMEOUT.toSeconds() + " s";
         }
         return failure instanceof SSLException || failure.getCause() instanceof SSLException
-                ? "TLS: " + TlsTrouble.of(failure)
+                ? "TLS: " + Failure.classify(failure).message()
                 : String.valueOf(failure.getMessage());
     }
 

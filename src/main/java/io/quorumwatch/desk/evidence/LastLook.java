@@ -1,6 +1,7 @@
 package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
 import java.time.Instant;
@@ -14,7 +15,9 @@ public final class LastLook {
     public static final String OTHER_PROFILE = "the metrics match profile ";
 
     /** What a gateway answers when it does not reach the member. */
-    private static final Set<String> GATEWAY_ERRORS = Set.of("status 502", "status 503", "status 504");
+    private static final Set<Integer> GATEWAY_ERRORS = Set.of(502, 503, 504);
+
+    private static final Set<Integer> WRONG_ENDPOINT = Set.of(400, 404, 405);
 
     private final @Nullable MemberReading reading;
 
@@ -27,8 +30,19 @@ public final class LastLook {
         return reading == null ? null : reading.failure();
     }
 
-    private @Nullable String error() {
-        return reading == null ? null : reading.error();
+    /** Why the scrape failed; null if it did not, and before the first. */
+    public @Nullable RequestFailure cause() {
+        return reading == null ? null : reading.cause();
+    }
+
+    private int status() {
+        RequestFailure cause = cause();
+        return cause == null ? 0 : cause.status();
+    }
+
+    private @Nullable TlsFault tls() {
+        RequestFailure cause = cause();
+        return cause == null ? null : cause.tls();
     }
 
     /** In what way it failed, for people; null when it gave a page. */
@@ -48,34 +62,31 @@ public final class LastLook {
      * process may do the same, so this says nothing without its peers.
      */
     public boolean mayBeAStandIn() {
-        return failure() == ScrapeFailure.CLOSED
-                || (failure() == ScrapeFailure.BAD_STATUS && GATEWAY_ERRORS.contains(String.valueOf(error())));
+        return failure() == ScrapeFailure.CLOSED || GATEWAY_ERRORS.contains(status());
     }
 
     /** The profile that fits the response, if the configured one does not. */
     @Nullable
     public String otherProfile() {
-        String error = error();
-        return error != null && error.startsWith(OTHER_PROFILE) ? error.substring(OTHER_PROFILE.length()) : null;
+        RequestFailure cause = cause();
+        return cause == null ? null : cause.otherProfile();
     }
 
     /** Whether a server responds, but has nothing in the profile's format at this path. */
     public boolean isWrongEndpoint() {
         return failure() == ScrapeFailure.REDIRECT
                 || failure() == ScrapeFailure.BAD_BODY
-                || (failure() == ScrapeFailure.BAD_STATUS
-                        && String.valueOf(error()).matches("status 40[045]"));
+                || (WRONG_ENDPOINT.contains(status()) && !suggestsOtherScheme());
     }
 
     /** Whether the server ended the TLS handshake because it got no client certificate that it trusts. */
     public boolean asksForClientCertificate() {
-        return TlsFault.of(failure(), error()) == TlsFault.CLIENT_CERTIFICATE;
+        return tls() == TlsFault.CLIENT_CERTIFICATE;
     }
 
     /** Whether the server reacted as one does to HTTP on a TLS port, or to TLS on an HTTP port. */
     public boolean suggestsOtherScheme() {
-        return String.valueOf(error()).endsWith(MemberReading.MAY_REQUIRE_HTTPS)
-                || TlsFault.of(failure(), error()) == TlsFault.NO_TLS;
+        return tls() == TlsFault.MAY_BE_REQUIRED || tls() == TlsFault.NO_TLS;
     }
 
     /** Whether nothing came from the host, not even a refusal. */

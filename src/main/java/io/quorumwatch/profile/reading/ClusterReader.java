@@ -2,14 +2,13 @@ package io.quorumwatch.profile.reading;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
-import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
-import io.quorumwatch.desk.evidence.LastLook;
 import io.quorumwatch.profile.definition.How;
 import io.quorumwatch.profile.definition.IdentityRule;
 import io.quorumwatch.profile.definition.LinkRule;
@@ -17,7 +16,6 @@ import io.quorumwatch.profile.definition.NamedSignal;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.Source;
 import io.quorumwatch.profile.reading.Deriver.Derivation;
-import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.source.scrape.Inquiry;
@@ -195,24 +193,20 @@ public final class ClusterReader implements LookReader {
                     null,
                     null,
                     look.error(),
-                    look.explanation());
+                    look.explanation(),
+                    MemberStatus.NONE,
+                    look.cause());
         }
         PageIndex page = PageIndex.of(profile.json().addTo(look.page(), look.responses()), network);
         String other = Signature.otherProfile(signatures, profile.deriver(), page);
         String notJson = look.failure() == null ? profile.json().unreadable(look.responses()) : null;
         if (other != null || notJson != null) {
-            return read(new Look(
-                    look.watched(),
-                    look.member(),
-                    look.askedAt(),
-                    look.answeredAt(),
-                    ScrapeFailure.BAD_BODY,
-                    other != null
-                            ? LastLook.OTHER_PROFILE + other
-                            : "the response to request " + notJson + " is not JSON",
-                    Page.EMPTY,
-                    look.extra(),
-                    null));
+            RequestFailure cause = other != null
+                    ? RequestFailure.ofOtherProfile(other)
+                    : RequestFailure.of(
+                            RequestFailure.Kind.BAD_RESPONSE, "the response to request " + notJson + " is not JSON");
+            return read(
+                    Look.failed(look.watched(), look.member(), look.askedAt(), look.answeredAt(), cause, look.extra()));
         }
         MemberMemory memory = memories.computeIfAbsent(member, name -> new MemberMemory(profile.restart()));
         String identity = identityOn(page);

@@ -1,28 +1,23 @@
 package io.quorumwatch.source.check;
 
-import io.netty.channel.ConnectTimeoutException;
-import io.netty.handler.proxy.ProxyConnectException;
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
-import io.quorumwatch.client.AccessUnreadable;
-import io.quorumwatch.client.TlsTrouble;
-import io.vertx.core.http.HttpClosedException;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.nio.channels.ClosedChannelException;
-import java.security.cert.CertificateExpiredException;
+import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.TlsFault;
+import io.quorumwatch.client.Failure;
 import java.util.Objects;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** How a check ended. It has no outcome if it does not apply to the member. */
 record CheckResult(
         @Nullable Outcome outcome,
         @Nullable String error,
-        @Nullable Fault fault) {
+        @Nullable Fault fault,
+        @Nullable RequestFailure cause) {
+
+    CheckResult(@Nullable Outcome outcome, @Nullable String error, @Nullable Fault fault) {
+        this(outcome, error, fault, null);
+    }
 
     CheckResult(@Nullable Outcome outcome, @Nullable String error) {
         this(outcome, error, null);
@@ -44,35 +39,26 @@ record CheckResult(
 
     /** Classifies an error that occurred before any response. */
     static CheckResult of(Throwable thrown) {
-        String text = Objects.requireNonNullElse(TlsTrouble.of(thrown), "the connection was closed");
-        if (has(thrown, ConnectTimeoutException.class)
-                // The JDK reports the kernel's connect timeout with the type of a refusal.
-                || (thrown instanceof ConnectException
-                        && String.valueOf(thrown.getMessage()).contains("timed out"))) {
-            return FILTERED;
-        }
-        if (has(thrown, SslHandshakeTimeoutException.class) || has(thrown, TimeoutException.class)) {
-            return TIMED_OUT;
-        }
-        if (has(thrown, AccessUnreadable.class)) {
-            return of(Fault.SETTINGS, text);
-        }
-        if (has(thrown, CertificateExpiredException.class)) {
-            return of(Fault.CERTIFICATE_EXPIRED, text);
-        }
-        if (has(thrown, SSLException.class)) {
-            return of(has(thrown, ClosedChannelException.class) ? Fault.UNREACHABLE : Fault.TLS, text);
-        }
-        if (thrown instanceof ClosedChannelException || has(thrown, HttpClosedException.class)) {
-            return of(Fault.UNREACHABLE, "the connection was closed without a response");
-        }
-        if (has(thrown, ConnectException.class) && !has(thrown, ProxyConnectException.class)) {
-            return of(Fault.REFUSED, text);
-        }
-        return has(thrown, IOException.class) ? of(Fault.UNREACHABLE, text) : failed(text);
+        return of(Failure.classify(thrown));
     }
 
-    private static boolean has(Throwable thrown, Class<?> type) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).anyMatch(type::isInstance);
+    /** The result of a check that got no response. */
+    static CheckResult of(RequestFailure cause) {
+        String text = cause.message();
+        CheckResult result = switch (cause.kind()) {
+            case CONNECT_TIMEOUT -> FILTERED;
+            case TIMEOUT -> TIMED_OUT;
+            case REFUSED -> of(Fault.REFUSED, text);
+            case CLOSED ->
+                of(
+                        Fault.UNREACHABLE,
+                        Objects.requireNonNullElse(cause.detail(), "the connection was closed without a response"));
+            case DNS, UNREACHABLE, AGENT_DESCRIPTORS -> of(Fault.UNREACHABLE, text);
+            case TLS -> of(cause.tls() == TlsFault.EXPIRED ? Fault.CERTIFICATE_EXPIRED : Fault.TLS, text);
+            case AGENT_CERTIFICATE -> of(Fault.TLS, text);
+            case AGENT_FILE -> of(Fault.SETTINGS, text);
+            case STATUS, BAD_RESPONSE, UNCLASSIFIED -> failed(text);
+        };
+        return new CheckResult(result.outcome, result.error, result.fault, cause);
     }
 }

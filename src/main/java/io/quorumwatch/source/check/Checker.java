@@ -4,11 +4,13 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.ErrorBody;
+import io.quorumwatch.client.OwnCertificates;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions.WriteCheck;
 import io.quorumwatch.config.Parameters;
@@ -84,6 +86,19 @@ public final class Checker {
         return text.replace("{member}", member);
     }
 
+    /** A recorded check that got no response, with the outcome and fault that this release gives to its cause. */
+    public static ClientCheck reevaluate(ClientCheck recorded, RequestFailure cause) {
+        CheckResult result = CheckResult.of(cause);
+        return new ClientCheck(
+                recorded.kind(),
+                Objects.requireNonNull(result.outcome()),
+                recorded.at(),
+                recorded.seconds(),
+                recorded.error(),
+                result.fault(),
+                cause);
+    }
+
     public @Nullable ClientCheck latest() {
         return latest;
     }
@@ -126,6 +141,7 @@ public final class Checker {
         boolean hasOwnCredentials = write != null && write.access().basicUser() != null;
         return run.limit(() -> check.run(new CheckRun(shared, spec.kind(), member, target, hasOwnCredentials, run)))
                 .otherwise(CheckResult::of)
+                .compose(result -> explain(result, target))
                 .map(result -> result.outcome() == null
                         ? null
                         : new ClientCheck(
@@ -134,7 +150,21 @@ public final class Checker {
                                 run.startedAt(),
                                 run.seconds(),
                                 error(result),
-                                result.fault()));
+                                result.fault(),
+                                result.cause()));
+    }
+
+    private Future<CheckResult> explain(CheckResult result, Endpoint target) {
+        RequestFailure cause = result.cause();
+        if (cause == null) {
+            return Future.succeededFuture(result);
+        }
+        return OwnCertificates.explain(
+                        cause,
+                        shared.files(),
+                        target.access(),
+                        shared.runs().clock().wall())
+                .map(explained -> explained.equals(cause) ? result : CheckResult.of(explained));
     }
 
     private int port() {

@@ -4,7 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
 import io.netty.handler.codec.dns.DnsRecordType;
-import io.netty.resolver.dns.DnsNameResolverTimeoutException;
+import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.client.Failure;
 import io.quorumwatch.config.MemberConfig;
 import io.vertx.core.Future;
 import io.vertx.core.dns.DnsException;
@@ -126,14 +127,15 @@ final class DnsSource {
                         unknown ? DiscoveryFailure.NO_RECORDS : DiscoveryFailure.DNS_ERROR,
                         String.valueOf(answered.code())));
             }
-            if (cause instanceof DnsNameResolverTimeoutException) {
-                return last.despite(new DiscoveryProblem(name, DiscoveryFailure.DNS_TIMEOUT, "query timed out"));
-            }
+
             if (cause instanceof UnusableException incomplete) {
                 return last.despite(incomplete.in(name));
             }
         }
+        RequestFailure unanswered = Failure.classify(failure);
         return last.despite(
-                new DiscoveryProblem(name, DiscoveryFailure.DNS_ERROR, String.valueOf(failure.getMessage())));
+                unanswered.kind() == RequestFailure.Kind.TIMEOUT
+                        ? new DiscoveryProblem(name, DiscoveryFailure.DNS_TIMEOUT, "query timed out")
+                        : new DiscoveryProblem(name, DiscoveryFailure.DNS_ERROR, unanswered.message()));
     }
 }

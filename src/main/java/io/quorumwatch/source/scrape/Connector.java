@@ -1,7 +1,9 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.client.OwnCertificates;
 import io.quorumwatch.client.Requests;
 import io.quorumwatch.source.check.HttpSession;
 import io.vertx.core.Future;
@@ -18,6 +20,7 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +108,14 @@ final class Connector {
         return new Connector(this, JSON);
     }
 
-    /** Connects; fails with what {@link LookError#whileConnecting} knows. */
+    /** Replaces a failure that the agent's own key or certificate explains. The future never fails. */
+    Future<RequestFailure> explain(RequestFailure failure, Endpoint endpoint, Instant now) {
+        return endpoint.tls()
+                ? OwnCertificates.explain(failure, access, endpoint.access(), now)
+                : Future.succeededFuture(failure);
+    }
+
+    /** Connects for scrapes. */
     Future<Opened> open(Endpoint endpoint) {
         return open(endpoint, defaults());
     }

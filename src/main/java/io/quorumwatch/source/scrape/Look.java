@@ -1,6 +1,7 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param responses the latest response to each of the profile's JSON requests, by name; empty if the scrape failed, except for 401 and 403
  * @param explanation the server's own text for an error status, as one short line without our credentials; null if it gave none
  * @param checks the latest client check of each kind
+ * @param cause the failure as a type; null exactly if {@code failure} is
  */
 public record Look(
         String watched,
@@ -40,10 +42,46 @@ public record Look(
         @Nullable ProbeResult probe,
         Map<String, JsonResponse> responses,
         @Nullable String explanation,
-        List<ClientCheck> checks) {
+        List<ClientCheck> checks,
+        @Nullable RequestFailure cause) {
 
     public Look {
         responses = Map.copyOf(responses);
+        if (cause == null && failure != null) {
+            cause = RequestFailure.fromText(failure, error);
+        }
+    }
+
+    /** Recovers the cause from {@code failure} and {@code error}. */
+    public Look(
+            String watched,
+            MemberConfig member,
+            Instant askedAt,
+            Instant answeredAt,
+            @Nullable ScrapeFailure failure,
+            @Nullable String error,
+            Page page,
+            boolean extra,
+            @Nullable ByteBuffer body,
+            @Nullable ProbeResult probe,
+            Map<String, JsonResponse> responses,
+            @Nullable String explanation,
+            List<ClientCheck> checks) {
+        this(
+                watched,
+                member,
+                askedAt,
+                answeredAt,
+                failure,
+                error,
+                page,
+                extra,
+                body,
+                probe,
+                responses,
+                explanation,
+                checks,
+                null);
     }
 
     /** A scrape without an explanation. */
@@ -116,6 +154,31 @@ public record Look(
         this(watched, member, askedAt, answeredAt, failure, null, page, extra, null);
     }
 
+    /** A scrape that failed. */
+    public static Look failed(
+            String watched,
+            MemberConfig member,
+            Instant askedAt,
+            Instant endedAt,
+            RequestFailure cause,
+            boolean extra) {
+        return new Look(
+                watched,
+                member,
+                askedAt,
+                endedAt,
+                cause.reason(),
+                cause.detail(),
+                Page.EMPTY,
+                extra,
+                null,
+                null,
+                Map.of(),
+                null,
+                List.of(),
+                cause);
+    }
+
     /** A copy that carries the given probe. */
     public Look withProbe(@Nullable ProbeResult latest) {
         return with(latest, responses, explanation, checks);
@@ -141,6 +204,19 @@ public record Look(
             @Nullable String text,
             List<ClientCheck> checked) {
         return new Look(
-                watched, member, askedAt, answeredAt, failure, error, page, extra, body, probed, json, text, checked);
+                watched,
+                member,
+                askedAt,
+                answeredAt,
+                failure,
+                error,
+                page,
+                extra,
+                body,
+                probed,
+                json,
+                text,
+                checked,
+                cause);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
@@ -35,7 +36,7 @@ final class LookProgress {
 
     /** Set while the body of an error response is read, which can no longer change the outcome. */
     @Nullable
-    LookError refusal;
+    RequestFailure refusal;
 
     @Nullable
     ByteBuffer errorBody;
@@ -144,10 +145,10 @@ final class LookProgress {
     }
 
     /** The look itself, when it has ended. */
-    Look look(String watched, MemberConfig member, Instant endedAt, @Nullable LookError error, Page page) {
+    Look look(String watched, MemberConfig member, Instant endedAt, @Nullable RequestFailure error, Page page) {
         return error == null
                 ? new Look(watched, member, askedAt, endedAt, null, null, page, extra, body())
-                : new Look(watched, member, askedAt, endedAt, error.reason(), error.text(), page, extra, null);
+                : Look.failed(watched, member, askedAt, endedAt, error, extra);
     }
 
     /** How many bytes of the body have arrived; known when the look has ended. */

@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.netty.util.NetUtil;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.Failure;
 import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -57,7 +58,7 @@ final class MemberAddresses {
 
     private Future<HttpClientConnection> others(HttpConnectOptions options, String host, int port, Throwable first) {
         suspect.add(host);
-        if (!NO_WAY.contains(LookError.whileConnecting(first, false).reason())) {
+        if (!NO_WAY.contains(Failure.classify(first).reason())) {
             return Future.failedFuture(first);
         }
         return VertxInternals.resolveUncached(vertx, host)

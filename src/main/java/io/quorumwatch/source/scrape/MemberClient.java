@@ -1,9 +1,12 @@
 package io.quorumwatch.source.scrape;
 
 import io.netty.buffer.Unpooled;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.ErrorBody;
+import io.quorumwatch.client.Failure;
+import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.check.HttpSession;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageResult;
@@ -32,7 +35,7 @@ final class MemberClient {
     interface Listener {
 
         /** A look has ended; the client is free for the next one. */
-        void ended(LookProgress look, @Nullable LookError error, Page page);
+        void ended(LookProgress look, @Nullable RequestFailure error, Page page);
 
         /** The member closed an idle connection without having said so. */
         void closedUnexpectedly();
@@ -48,8 +51,8 @@ final class MemberClient {
     private Connector.@Nullable Opened open;
     private boolean connecting;
 
-    /** What the last attempt to connect came to; {@link LookError#NO_CONNECTION} unless it is known that there is no way. */
-    private LookError noConnection = LookError.NO_CONNECTION;
+    /** What the last attempt to connect came to; {@link RequestFailure#CONNECT_TIMEOUT} unless it is known that there is no way. */
+    private RequestFailure noConnection = RequestFailure.CONNECT_TIMEOUT;
 
     private boolean stopped;
     private boolean everAnswered;
@@ -79,7 +82,7 @@ final class MemberClient {
         LookProgress begun = new LookProgress(clock.wall(), clock.nanos(), timeout, extra, inquiry);
         look = begun;
         if (inquiry != null && begun.question() == null) {
-            end(begun, LookError.of(ScrapeFailure.INTERNAL), Page.EMPTY);
+            end(begun, RequestFailure.of(ScrapeFailure.INTERNAL), Page.EMPTY);
         } else {
             ask(begun);
         }
@@ -106,7 +109,7 @@ final class MemberClient {
         if (look != null && !look.extendDeadline(clock.nanos())) {
             // With TLS there may be a connection on which nobody shakes hands.
             boolean silent = !connecting || target.tls();
-            end(look, silent ? LookError.of(ScrapeFailure.TIMEOUT) : noConnection, Page.EMPTY);
+            end(look, silent ? RequestFailure.of(ScrapeFailure.TIMEOUT) : noConnection, Page.EMPTY);
         }
     }
 
@@ -127,23 +130,28 @@ final class MemberClient {
             return;
         }
         connecting = true;
-        connector.open(target).onComplete(this::connected);
+        connector
+                .open(target)
+                .recover(thrown -> connector
+                        .explain(Failure.classify(thrown), target, clock.wall())
+                        .compose(Failure::future))
+                .onComplete(this::connected);
     }
 
     private void connected(AsyncResult<Connector.Opened> result) {
         connecting = false;
         LookProgress waiting = look;
         if (result.failed()) {
-            LookError found = LookError.whileConnecting(result.cause(), target.tls());
+            RequestFailure found = Failure.classify(result.cause());
             // The system needs three seconds to find out that there is no way, and is asked anew each time.
-            LookError error = found.reason() == ScrapeFailure.TIMEOUT ? noConnection : found;
-            noConnection = error.reason() == ScrapeFailure.UNREACHABLE ? error : LookError.NO_CONNECTION;
+            RequestFailure error = found.reason() == ScrapeFailure.TIMEOUT ? noConnection : found;
+            noConnection = error.reason() == ScrapeFailure.UNREACHABLE ? error : RequestFailure.CONNECT_TIMEOUT;
             if (waiting != null) {
                 failed(waiting, error);
             }
             return;
         }
-        noConnection = LookError.NO_CONNECTION;
+        noConnection = RequestFailure.CONNECT_TIMEOUT;
         Connector.Opened opened = result.result();
         open = opened;
         opened.connection().closeHandler(ignored -> closed(opened));
@@ -172,7 +180,7 @@ final class MemberClient {
                     if (result.succeeded()) {
                         // Heard even where nobody wants the body any more: what nobody hears, Vert.x logs as an error.
                         result.result()
-                                .exceptionHandler(thrown -> giveUp(asking, request, LookError.whileReading(thrown)));
+                                .exceptionHandler(thrown -> giveUp(asking, request, Failure.whileReading(thrown)));
                     }
                     if (!isWaiting(asking, request)) {
                         return;
@@ -180,7 +188,7 @@ final class MemberClient {
                     if (result.succeeded()) {
                         answered(opened, asking, request, result.result());
                     } else {
-                        failed(asking, unanswered(LookError.whileReading(result.cause())));
+                        failed(asking, unanswered(Failure.whileReading(result.cause())));
                     }
                 });
     }
@@ -194,9 +202,9 @@ final class MemberClient {
     }
 
     /** Who has never answered, and closes each connection that it takes, may wait for a handshake. */
-    private LookError unanswered(LookError error) {
+    private RequestFailure unanswered(RequestFailure error) {
         return error.reason() == ScrapeFailure.CLOSED && mayWantTls()
-                ? new LookError(ScrapeFailure.CLOSED, "closed without a response; the member may require https")
+                ? error.withDetail("closed without a response").suggestingTls()
                 : error;
     }
 
@@ -214,7 +222,13 @@ final class MemberClient {
             if (inquiry != null) {
                 inquiry.refused(response.statusCode(), response.getHeader("Retry-After"));
             }
-            LookError error = LookError.refused(refusal, response, mayWantTls());
+            RequestFailure error = RequestFailure.ofStatus(response.statusCode());
+            String location = response.getHeader(HttpHeaders.LOCATION);
+            if (refusal == ScrapeFailure.REDIRECT && location != null) {
+                error = error.withDetail(error.detail() + " to " + Urls.redact(location));
+            } else if (error.status() == 400 && mayWantTls()) {
+                error = error.suggestingTls();
+            }
             if (refusal == ScrapeFailure.BAD_STATUS && inquiry == null) {
                 readErrorBody(asking, request, response, error);
             } else {
@@ -227,7 +241,7 @@ final class MemberClient {
         PageIntake intake = asking.borrow(intakes);
         ScrapeFailure unreadable = intake.begin(response.getHeader(HttpHeaders.CONTENT_ENCODING));
         if (unreadable != null) {
-            failed(asking, LookError.of(unreadable));
+            failed(asking, RequestFailure.of(unreadable));
             return;
         }
         response.endHandler(ignored -> {
@@ -239,13 +253,13 @@ final class MemberClient {
             ScrapeFailure failure =
                     isWaiting(asking, request) ? intake.take(Unpooled.wrappedBuffer(chunk.getBytes())) : null;
             if (failure != null) {
-                failed(asking, LookError.of(failure));
+                failed(asking, RequestFailure.of(failure));
             }
         });
         tap(opened.bodies(), asking, request, intake);
     }
 
-    private void readErrorBody(LookProgress asking, int request, HttpClientResponse response, LookError error) {
+    private void readErrorBody(LookProgress asking, int request, HttpClientResponse response, RequestFailure error) {
         asking.refusal = error;
         Buffer body = Buffer.buffer();
         response.handler(chunk -> {
@@ -276,12 +290,12 @@ final class MemberClient {
         bodies.open(piece -> {
             ScrapeFailure failure = isWaiting(asking, request) ? intake.take(piece) : null;
             if (failure != null) {
-                context.runOnContext(ignored -> giveUp(asking, request, LookError.of(failure)));
+                context.runOnContext(ignored -> giveUp(asking, request, RequestFailure.of(failure)));
             }
         });
     }
 
-    private void giveUp(LookProgress asking, int request, LookError error) {
+    private void giveUp(LookProgress asking, int request, RequestFailure error) {
         if (isWaiting(asking, request)) {
             failed(asking, error);
         }
@@ -290,7 +304,7 @@ final class MemberClient {
     private void complete(LookProgress asking, PageIntake intake) {
         PageResult result = intake.finish();
         ScrapeFailure failure = result.failure();
-        LookError error = failure == null ? null : intake.error(failure);
+        RequestFailure error = failure == null ? null : intake.error(failure);
         if (error != null) {
             end(asking, error, result.page());
             return;
@@ -306,7 +320,7 @@ final class MemberClient {
      * A kept-alive connection may be closed by the member, or its credentials may run out, just as a look goes out on it. That is no
      * failure of the member; the look tries once more on a new connection.
      */
-    private void failed(LookProgress failing, LookError error) {
+    private void failed(LookProgress failing, RequestFailure error) {
         if (failing.refusal == null && failing.takeRetry(error.reason())) {
             // What is still to come of this request is nobody's.
             int unused = failing.nextRequest();
@@ -317,7 +331,7 @@ final class MemberClient {
         }
     }
 
-    private void end(LookProgress ending, @Nullable LookError error, Page page) {
+    private void end(LookProgress ending, @Nullable RequestFailure error, Page page) {
         look = null;
         ending.release(intakes, error == null);
         if (error == null) {
@@ -326,8 +340,8 @@ final class MemberClient {
         }
         closeConnection();
         boolean isAnothers = ending.isAnswered() && PageFormat.isAnothers(ending.status(), error.reason());
-        LookError told = isAnothers
-                ? new LookError(ScrapeFailure.BAD_STATUS, "status " + ending.status())
+        RequestFailure told = isAnothers
+                ? RequestFailure.ofStatus(ending.status())
                 : Objects.requireNonNullElse(ending.refusal, error);
         listener.ended(ending, told, page);
     }

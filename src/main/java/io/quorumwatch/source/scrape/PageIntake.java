@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.FastThreadLocal;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.Gunzip;
 import io.quorumwatch.source.exposition.ExpositionParser;
@@ -136,11 +137,11 @@ final class PageIntake implements AutoCloseable {
     }
 
     /** Explains why the body cannot be used. */
-    LookError error(ScrapeFailure failure) {
+    RequestFailure error(ScrapeFailure failure) {
         boolean json = firstVisible == '{' || firstVisible == '[';
         return failure == ScrapeFailure.BAD_BODY && json && parser instanceof ExpositionParser
-                ? new LookError(failure, PageFormat.JSON_INSTEAD_OF_METRICS)
-                : LookError.of(failure);
+                ? RequestFailure.of(failure).withDetail(PageFormat.JSON_INSTEAD_OF_METRICS)
+                : RequestFailure.of(failure);
     }
 
     /** Hands out the page as it was written, unpacked; null where it is not kept. */

@@ -1,8 +1,9 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberStatus.Connection;
-import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.client.Failure;
 import io.quorumwatch.source.check.HttpSession;
 import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.source.scrape.ProbePlan.Request;
@@ -13,7 +14,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests of a plan to one member, in order, on a new connection. */
@@ -60,20 +60,23 @@ final class Probe {
         return run.limit(() -> requests.isEmpty()
                         ? exchange.send(connectionTest, target.path(), null).<Void>mapEmpty()
                         : sendRemaining(exchange, responses))
-                .transform(done -> {
-                    LookError error = done.succeeded() ? null : classify(done.cause());
-                    if (error != null && responses.size() < requests.size()) {
-                        responses.put(requests.get(responses.size()).name(), new Response(0, "", error.reason()));
-                    }
-                    return Future.succeededFuture(new ProbeResult(
-                            connection(run.startedAt(), exchange.responded() ? null : error), responses));
-                });
+                .map(done -> new ProbeResult(connection(run.startedAt(), null), responses))
+                .recover(thrown -> connector
+                        .explain(Failure.whileReading(thrown), target, run.startedAt())
+                        .map(failure -> {
+                            if (responses.size() < requests.size()) {
+                                responses.put(
+                                        requests.get(responses.size()).name(), new Response(0, "", failure.reason()));
+                            }
+                            return new ProbeResult(
+                                    connection(run.startedAt(), exchange.responded() ? null : failure), responses);
+                        }));
     }
 
     private Future<HttpSession.Connection> connect(Instant now) {
         return connector
                 .openForSession(target)
-                .recover(thrown -> Future.failedFuture(new NotConnected(thrown)))
+                .recover(thrown -> Failure.future(Failure.classify(thrown)))
                 .onSuccess(open -> {
                     certificateExpiry = TlsSessions.certificateExpiry(open.http(), now);
                     clientCertificateExpiry = TlsSessions.clientCertificateExpiry(open.http(), now);
@@ -101,27 +104,9 @@ final class Probe {
         return new Response(response.status(), response.status() == 200 ? json : exchange.scrub(json), null);
     }
 
-    private LookError classify(Throwable thrown) {
-        if (thrown instanceof TimeoutException) {
-            return LookError.of(ScrapeFailure.TIMEOUT);
-        }
-        return thrown instanceof NotConnected
-                ? LookError.whileConnecting(thrown, target.tls())
-                : LookError.whileReading(thrown);
-    }
-
-    private Connection connection(Instant at, @Nullable LookError error) {
+    private Connection connection(Instant at, @Nullable RequestFailure error) {
         return error == null
                 ? new Connection(at, null, null, certificateExpiry, clientCertificateExpiry)
-                : new Connection(at, error.reason(), error.text(), certificateExpiry, clientCertificateExpiry);
-    }
-
-    /** The same exception means something else once there is a connection. */
-    private static final class NotConnected extends Exception {
-        private static final long serialVersionUID = 1;
-
-        NotConnected(Throwable cause) {
-            super(cause.getMessage(), cause, false, false);
-        }
+                : new Connection(at, error.reason(), error.detail(), certificateExpiry, clientCertificateExpiry, error);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -194,7 +195,7 @@ final class RpcFollower {
         }
 
         @Override
-        public void ended(LookProgress request, @Nullable LookError error, Page page) {
+        public void ended(LookProgress request, @Nullable RequestFailure error, Page page) {
             deadline.cancel();
             try {
                 if (error == null) {
@@ -203,7 +204,7 @@ final class RpcFollower {
                     coordinator.failed(
                             member.name(),
                             lane,
-                            Urls.scrub(error.reason().text(error.text()), Objects.requireNonNull(member.metrics())));
+                            Urls.scrub(error.reason().text(error.detail()), Objects.requireNonNull(member.metrics())));
                 }
             } catch (RuntimeException fault) {
                 logger.error("rpc_response_failed", fault);

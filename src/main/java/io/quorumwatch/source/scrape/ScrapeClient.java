@@ -1,6 +1,7 @@
 package io.quorumwatch.source.scrape;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.MemberConfig;
@@ -242,10 +243,10 @@ final class ScrapeClient {
         }
 
         @Override
-        public void ended(LookProgress progress, @Nullable LookError error, Page page) {
-            LookError problem = error;
+        public void ended(LookProgress progress, @Nullable RequestFailure error, Page page) {
+            RequestFailure problem = error;
             if (problem == null && request != null && !request.statuses().contains(progress.status())) {
-                problem = new LookError(ScrapeFailure.BAD_STATUS, "status " + progress.status());
+                problem = RequestFailure.ofStatus(progress.status());
             }
             Look ended = progress.look(shared.cluster, member, shared.clock.wall(), problem, page);
             // The body of a 401 or 403 is not read: it is the most likely to repeat a credential in a form that we

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.client.TlsTrouble;
+import io.quorumwatch.client.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +23,8 @@ class FirstStepsTest {
         "Unsupported or unrecognized SSL message, wrong-scheme, http or https"
     })
     void aFailedHandshakeIsASetupMistake(String exception, String cause, String step) {
-        RankedCause first =
-                afterFailedScrape(ScrapeFailure.TLS, String.valueOf(TlsTrouble.of(new SSLException(exception))));
+        RankedCause first = afterFailedScrape(
+                ScrapeFailure.TLS, Failure.classify(new SSLException(exception)).message());
 
         assertThat(first.cause()).isEqualTo(cause);
         assertThat(first.next()).contains(step);

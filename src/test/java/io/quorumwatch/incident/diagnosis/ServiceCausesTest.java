@@ -9,7 +9,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.client.TlsTrouble;
+import io.quorumwatch.client.Failure;
 import io.quorumwatch.replay.Replayed;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
@@ -125,7 +125,10 @@ class ServiceCausesTest {
         Case cluster = Case.of("consul", 3);
         cluster.status(
                         MemberStatus.of(new MemberStatus.Connection(
-                                cluster.now(), ScrapeFailure.TLS, TlsTrouble.of(thrown), null)),
+                                cluster.now(),
+                                ScrapeFailure.TLS,
+                                Failure.classify(thrown).detail(),
+                                null)),
                         "m2")
                 .passes(6)
                 .firesFor("m2", "connections-failing")
