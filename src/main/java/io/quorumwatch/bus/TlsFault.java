@@ -37,7 +37,8 @@ public enum TlsFault {
         for (TlsFault fault : values()) {
             found = failure == ScrapeFailure.TLS && error != null && error.contains(fault.description) ? fault : found;
         }
-        return found;
+        // Releases up to 0.3.0 did not know this alert.
+        return found == REJECTED && String.valueOf(error).endsWith("certificate_expired") ? CLIENT_CERTIFICATE : found;
     }
 
     /** Otherwise the agent's own settings may be the cause, while other clients connect. */

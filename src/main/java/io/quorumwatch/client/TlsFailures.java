@@ -25,8 +25,8 @@ final class TlsFailures {
     private static final Pattern ALERT = Pattern.compile("fatal alert: (\\w+)");
 
     /** A server sends these if it asked for a certificate, and got none that it trusts. */
-    private static final Set<String> CLIENT_CERTIFICATE_ALERTS =
-            Set.of("bad_certificate", "certificate_required", "certificate_unknown", "unknown_ca");
+    private static final Set<String> CLIENT_CERTIFICATE_ALERTS = Set.of(
+            "bad_certificate", "certificate_expired", "certificate_required", "certificate_unknown", "unknown_ca");
 
     private TlsFailures() {}
 

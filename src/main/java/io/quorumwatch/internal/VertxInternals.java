@@ -26,6 +26,7 @@ import io.vertx.core.internal.resolver.NameResolver;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import io.vertx.core.spi.VertxMetricsFactory;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +110,11 @@ public final class VertxInternals {
     /** Returns the position of Vert.x in the pipeline of a WebSocket. */
     public static ChannelHandlerContext channel(ServerWebSocket socket) {
         return ((WebSocketInternal) socket).channelHandlerContext();
+    }
+
+    /** Resolves a host as a Vert.x client does. */
+    public static Future<InetAddress> resolve(Vertx vertx, String host) {
+        return ((VertxInternal) vertx).nameResolver().resolve(host);
     }
 
     /** Resolves every address of a host; Vert.x clients only try the first. */

@@ -2,6 +2,7 @@ package io.quorumwatch.source.check;
 
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Deadline;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -27,7 +28,7 @@ public final class Runner {
     public static final Duration MAX_LAG = Duration.ofMillis(250);
 
     /** Each is a second long. */
-    public static final int MAX_POSTPONEMENTS = 5;
+    public static final int MAX_POSTPONEMENTS = Deadline.MAX_EXTENSIONS;
 
     private static final Duration MIN_SPACING = Duration.ofSeconds(1);
 
@@ -42,21 +43,24 @@ public final class Runner {
     private final Settings settings;
     private final Function<Run, Future<Duration>> task;
 
-    /** The deadline of the current run, or else the start of the next. */
-    private final Alarm timer;
+    /** The deadline of the current run, or else the start of the next periodic one. */
+    private final Deadline timer;
+
+    /** A requested run is never postponed. */
+    private final Alarm requestedStart;
 
     private @Nullable Run running;
     private @Nullable Promise<Void> requested;
     private long startedNanos;
-    private long dueNanos;
-    private int postponements;
     private boolean stopped;
 
     /** The task does its work in {@link Run#limit}, and returns the delay until the next run. */
     public Runner(Settings settings, Function<Run, Future<Duration>> task) {
         this.settings = settings;
         this.task = task;
-        timer = new Alarm(settings.timers(), settings.clock(), this::onTimer);
+        Deadline.Grace grace = new Deadline.Grace(MAX_LAG, Duration.ofSeconds(1), settings.overloaded());
+        timer = new Deadline(settings.timers(), settings.clock(), grace, this::onTimer);
+        requestedStart = new Alarm(settings.timers(), settings.clock(), this::start);
         startedNanos = settings.clock().nanos() - MIN_SPACING.toNanos();
     }
 
@@ -89,6 +93,7 @@ public final class Runner {
     public void stop() {
         stopped = true;
         timer.cancel();
+        requestedStart.cancel();
         if (running != null) {
             running.end();
         }
@@ -98,30 +103,19 @@ public final class Runner {
     }
 
     private void scheduleNext(Duration delay) {
-        if (running == null) {
-            setTimer(
-                    requested == null
-                            ? delay
-                            : MIN_SPACING.minusNanos(settings.clock().nanos() - startedNanos),
-                    0);
+        if (running != null || stopped) {
+            return;
         }
-    }
-
-    private void setTimer(Duration delay, int postponed) {
-        postponements = postponed;
-        dueNanos = settings.clock().nanos() + delay.toNanos();
-        if (!stopped) {
+        if (requested == null) {
             timer.setIn(delay);
+        } else {
+            timer.cancel();
+            requestedStart.setIn(MIN_SPACING.minusNanos(settings.clock().nanos() - startedNanos));
         }
     }
 
     private void onTimer() {
-        // After a garbage collection pause, timers fire before any backlog has been measured.
-        boolean stalled =
-                settings.overloaded().getAsBoolean() || settings.clock().nanos() - dueNanos > MAX_LAG.toNanos();
-        if (stalled && postponements < MAX_POSTPONEMENTS && (running != null || requested == null)) {
-            setTimer(Duration.ofSeconds(1), postponements + 1);
-        } else if (running != null) {
+        if (running != null) {
             running.deadline.tryFail(new TimeoutException());
         } else {
             start();
@@ -182,7 +176,7 @@ public final class Runner {
         /** Starts the deadline of the next response. */
         void onResponse() {
             if (!isOver()) {
-                setTimer(settings.timeout(), 0);
+                timer.setIn(settings.timeout());
             }
         }
 

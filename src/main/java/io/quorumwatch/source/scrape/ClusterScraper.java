@@ -1,16 +1,15 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
@@ -18,11 +17,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the members of one cluster: all of them at every tick, and at once when one of them closes its connection unexpectedly. A
- * member that has not answered by the next tick is left out there; its look ends by its own deadline and delays nobody.
+ * Owns the {@link ScrapeLoop} of each member of one cluster. It starts all of them at every tick, and at once when a member closes its
+ * connection unexpectedly. A slow member misses the next tick, and delays no other.
  */
 final class ClusterScraper extends VerticleBase {
 
@@ -39,29 +40,34 @@ final class ClusterScraper extends VerticleBase {
     private static final long MAX_BACKLOG_MILLIS = 1000;
 
     private ClusterConfig cluster;
-    private ReadingOutlet outlet;
+    private final LookReader reader;
+    private final Consumer<MemberReading> publisher;
+    private final ScrapeObserver observer;
     private @Nullable RpcFollower follower;
     private final CheckpointExchange checkpoints;
     private final IntakePools pools;
     private final ScrapeSettings settings;
     private final AgentClock clock;
-    private final List<WatchedMember> members = new ArrayList<>();
+    private final List<ScrapeLoop> members = new ArrayList<>();
     private @Nullable Running running;
 
     /** What exists between start and stop. */
-    private record Running(
-            Connector connector, IntakePools.Kind pages, WatchedMember.Shared shared, PollLoop loop, Alarm deadline) {}
+    private record Running(IntakePools.Kind pages, ScrapeLoop.Shared shared, PollLoop loop) {}
 
     ClusterScraper(
             ClusterConfig cluster,
-            ReadingOutlet outlet,
+            LookReader reader,
+            Consumer<MemberReading> publisher,
+            ScrapeObserver observer,
             IntakePools pools,
             CheckpointExchange checkpoints,
             ScrapeSettings settings,
             AgentClock clock) {
         this.checkpoints = checkpoints;
         this.cluster = cluster;
-        this.outlet = outlet;
+        this.reader = reader;
+        this.publisher = publisher;
+        this.observer = observer;
         this.pools = pools;
         this.settings = settings;
         this.clock = clock;
@@ -69,20 +75,17 @@ final class ClusterScraper extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        follower = RpcFollower.of(vertx, cluster, outlet.reader(), settings, clock);
+        follower = RpcFollower.of(vertx, cluster, reader, settings, clock);
         if (follower == null) {
             return startScraping();
         }
-        outlet = outlet.filtered(follower::scraped);
         return follower.start(context, checkpoints).compose(restored -> startScraping());
     }
 
     private Future<?> startScraping() {
-        Connector connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
-        IntakePools.Kind pages = IntakePools.Kind.of(outlet.reader());
-        ScrapeClient.Factory clients = new ScrapeClient.Factory(
-                cluster.name(), outlet.reader(), connector, pools.join(pages), settings, clock);
-        Timers timers = Timers.of(vertx);
+        IntakePools.Kind pages = IntakePools.Kind.of(reader);
+        MemberFetcher.Shared fetching =
+                MemberFetcher.Shared.create(vertx, cluster, reader, pools.join(pages), settings, clock);
         PeerCertificates peers = new PeerCertificates(
                 url -> PeerHandshake.run(vertx, url, PeerCertificates.TIMEOUT),
                 () -> cluster.members(),
@@ -90,15 +93,15 @@ final class ClusterScraper extends VerticleBase {
         ClusterChecks checks = new ClusterChecks(
                 vertx,
                 cluster,
-                outlet.reader(),
+                reader,
                 settings,
                 clock,
-                () -> outlet.observer().backlog().compareTo(Runner.MAX_LAG) > 0);
-        WatchedMember.Shared shared = new WatchedMember.Shared(
-                clients, connector, checks, peers, timers, cluster.pollEvery(), this::lookAgain, this::watchDeadlines);
+                () -> observer.backlog().compareTo(Runner.MAX_LAG) > 0);
+        UnaryOperator<Look> filter = follower == null ? UnaryOperator.identity() : follower::scraped;
+        ScrapeLoop.Shared shared = new ScrapeLoop.Shared(fetching, checks, peers, filter, observer, publisher);
         addMembers(shared);
-        PollLoop loop = new PollLoop(timers, clock, cluster.pollEvery(), this::tick);
-        running = new Running(connector, pages, shared, loop, new Alarm(timers, clock, this::endOverdueLooks));
+        PollLoop loop = new PollLoop(fetching.timers(), clock, cluster.pollEvery(), this::tick);
+        running = new Running(pages, shared, loop);
         loop.start(PollLoop.phaseOf(cluster.name(), cluster.pollEvery()), STEP);
         return vertx.eventBus()
                 .localConsumer(Addresses.refresh(cluster.name()), this::refresh)
@@ -106,7 +109,7 @@ final class ClusterScraper extends VerticleBase {
     }
 
     private void refresh(Message<Object> request) {
-        Future.join(members.stream().map(WatchedMember::refresh).toList()).onComplete(done -> request.reply(null));
+        Future.join(members.stream().map(ScrapeLoop::refresh).toList()).onComplete(done -> request.reply(null));
     }
 
     /**
@@ -131,7 +134,7 @@ final class ClusterScraper extends VerticleBase {
         if (follower != null) {
             follower.retain(changed.members());
         }
-        outlet.reader().change(changed);
+        reader.change(changed);
         members.removeIf(member -> {
             boolean leaves = changed.members().stream().noneMatch(member::scrapes);
             if (leaves) {
@@ -142,20 +145,15 @@ final class ClusterScraper extends VerticleBase {
         addMembers(present.shared());
     }
 
-    private void addMembers(WatchedMember.Shared shared) {
+    private void addMembers(ScrapeLoop.Shared shared) {
         for (MemberConfig member : cluster.members()) {
             boolean known = members.stream().anyMatch(watched -> watched.scrapes(member));
             if (member.metrics() != null && !known) {
-                Endpoint target = Endpoint.of(member);
-                Inquiry inquiry = outlet.reader().inquiry(member);
-                members.add(new WatchedMember(
-                        member,
-                        target,
-                        follower == null || inquiry == null ? inquiry : follower.add(member, target, inquiry),
-                        cluster.scrapeTimeout(),
-                        shared,
-                        clock,
-                        outlet));
+                Inquiry inquiry = reader.inquiry(member);
+                if (follower != null && inquiry != null) {
+                    inquiry = follower.add(member, Endpoint.of(member), inquiry);
+                }
+                members.add(new ScrapeLoop(shared, member, inquiry, this::scrapeAllExtra));
             }
         }
     }
@@ -167,52 +165,29 @@ final class ClusterScraper extends VerticleBase {
             return Future.succeededFuture();
         }
         stopping.loop().stop();
-        stopping.deadline().cancel();
-        members.forEach(WatchedMember::stop);
+        members.forEach(ScrapeLoop::stop);
         pools.leave(stopping.pages());
-        stopping.shared().clients().close();
-        Future<Void> closed =
-                stopping.connector().close().eventually(stopping.shared().checks()::close);
+        Future<Void> closed = stopping.shared()
+                .fetching()
+                .close()
+                .eventually(stopping.shared().checks()::close);
         return follower == null ? closed : Future.join(closed, follower.stop(checkpoints));
     }
 
     /** Only begins the looks: if it waited for them, the slowest member would delay the others' next tick. */
     private Future<?> tick(PollLoop.Tick tick) {
-        if (outlet.observer().backlog().toMillis()
+        if (observer.backlog().toMillis()
                 > Math.max(
                         MIN_BACKLOG_MILLIS,
                         Math.min(MAX_BACKLOG_MILLIS, cluster.pollEvery().toMillis() / 2))) {
             return Future.succeededFuture();
         }
-        members.forEach(WatchedMember::look);
-        watchDeadlines();
+        members.forEach(ScrapeLoop::tick);
         return Future.succeededFuture();
     }
 
-    /** The fast path: first the member with the news, then the others, who may know more about it. */
-    private void lookAgain(WatchedMember news) {
-        news.lookAgain();
-        members.forEach(WatchedMember::lookAgain);
-        watchDeadlines();
-    }
-
-    private void endOverdueLooks() {
-        for (WatchedMember member : members) {
-            Duration left = member.client().timeLeft();
-            if (left != null && left.compareTo(Duration.ZERO) <= 0) {
-                member.client().expire();
-            }
-        }
-        watchDeadlines();
-    }
-
-    /** One alarm for the whole cluster: the looks of a tick have the same deadline. */
-    private void watchDeadlines() {
-        Alarm deadline = Objects.requireNonNull(running).deadline();
-        members.stream()
-                .map(member -> member.client().timeLeft())
-                .filter(Objects::nonNull)
-                .min(Duration::compareTo)
-                .ifPresent(deadline::setIn);
+    /** When one member may have died, the others show what that means for the cluster. */
+    private void scrapeAllExtra() {
+        members.forEach(ScrapeLoop::scrapeExtra);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.OwnCertificates;
@@ -108,8 +109,12 @@ final class Connector {
         return new Connector(this, JSON);
     }
 
-    /** Replaces a failure that the agent's own key or certificate explains. The future never fails. */
+    /** Replaces a failure that the agent's own resolver, key or certificate explains. The future never fails. */
     Future<RequestFailure> explain(RequestFailure failure, Endpoint endpoint, Instant now) {
+        if (failure.reason() == ScrapeFailure.TIMEOUT && addresses.isResolving(endpoint.host())) {
+            return Future.succeededFuture(
+                    RequestFailure.of(RequestFailure.Kind.DNS, "the name was not resolved in time"));
+        }
         return endpoint.tls()
                 ? OwnCertificates.explain(failure, access, endpoint.access(), now)
                 : Future.succeededFuture(failure);

@@ -13,8 +13,10 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Connects to a host by whichever of its addresses leads there, as browsers do: a client of Vert.x tries the first one alone. Of a host
@@ -35,6 +37,9 @@ final class MemberAddresses {
     /** The names whose cached addresses may be out of date: from a failed connection until the cache has a working answer. */
     private final Set<String> suspect = ConcurrentHashMap.newKeySet();
 
+    /** One entry for each lookup that a connection waits for. */
+    private final Queue<String> resolving = new ConcurrentLinkedQueue<>();
+
     MemberAddresses(Vertx vertx, HttpClientAgent client) {
         this.vertx = vertx;
         this.client = client;
@@ -46,14 +51,25 @@ final class MemberAddresses {
             return client.connect(options);
         }
         if (!suspect.contains(host)) {
-            return client.connect(options).recover(first -> others(options, host, port, first));
+            return awaiting(host, VertxInternals.resolve(vertx, host))
+                    .compose(address -> connect(options, port, new InetSocketAddress(address, port)))
+                    .recover(first -> others(options, host, port, first));
         }
-        return VertxInternals.resolveUncached(vertx, host)
+        return awaiting(host, VertxInternals.resolveUncached(vertx, host))
                 .compose(fresh -> connect(options, port, fresh.get(0))
                         .onSuccess(connected -> VertxInternals.resolveAll(vertx, host)
                                 .onSuccess(cached ->
                                         suspect.removeIf(name -> name.equals(host) && fresh.containsAll(cached))))
                         .recover(first -> others(options, host, port, first)));
+    }
+
+    boolean isResolving(String host) {
+        return resolving.contains(host);
+    }
+
+    private <T> Future<T> awaiting(String host, Future<T> lookup) {
+        resolving.add(host);
+        return lookup.andThen(ended -> resolving.remove(host));
     }
 
     private Future<HttpClientConnection> others(HttpConnectOptions options, String host, int port, Throwable first) {

@@ -129,8 +129,8 @@ public final class MemberScraper extends VerticleBase {
 
     private Future<Void> add(ClusterConfig cluster) {
         try {
-            ReadingOutlet outlet = new ReadingOutlet(readers.apply(cluster), publisher, observer);
-            ClusterScraper scraper = new ClusterScraper(cluster, outlet, pools, checkpoints, settings, clock);
+            ClusterScraper scraper = new ClusterScraper(
+                    cluster, readers.apply(cluster), publisher, observer, pools, checkpoints, settings, clock);
             return vertx.deployVerticle(scraper)
                     .onSuccess(id -> deployed.put(cluster.name(), new Deployed(cluster, scraper, id)))
                     .mapEmpty();

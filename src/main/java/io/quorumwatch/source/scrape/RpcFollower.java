@@ -5,7 +5,6 @@ import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
-import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.rpc.AnswerParser;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.source.rpc.Checkpointer;
@@ -157,23 +156,23 @@ final class RpcFollower {
         lanes.forEach(LaneClient::send);
     }
 
-    private final class LaneClient implements MemberClient.Listener {
+    private final class LaneClient {
 
         private final MemberConfig member;
         private final Lane lane;
-        private final MemberClient client;
-        private final Alarm deadline = new Alarm(timers, clock, this::expire);
+        private final MemberConnection connection;
         private final Alarm pause = new Alarm(timers, clock, RpcFollower.this::dispatchSoon);
         private UnaryOperator<Map<String, String>> filter = result -> result;
         private final IntakePool intakes = new IntakePool(
                 PageFormat.ANSWERS, () -> new AnswerParser(fields, result -> filter.apply(result)), settings);
         private @Nullable String body;
+        private boolean stopped;
 
         LaneClient(MemberConfig member, Endpoint target, Lane lane) {
             this.member = member;
             this.lane = lane;
-            client = new MemberClient(
-                    target, coordinator.limit(member.name(), unused -> body), connector, intakes, clock, this);
+            connection = new MemberConnection(
+                    target, coordinator.limit(member.name(), unused -> body), connector, intakes, timers, clock);
         }
 
         void send() {
@@ -181,25 +180,18 @@ final class RpcFollower {
             if (next != null) {
                 body = next;
                 filter = session.resultFilter();
-                deadline.setIn(timeout(lane));
-                client.look(timeout(lane), false);
+                var unused = connection.fetch(timeout(lane), false).onSuccess(this::deliver);
             }
         }
 
-        private void expire() {
-            client.expire();
-            Duration left = client.timeLeft();
-            if (left != null) {
-                deadline.setIn(left);
+        private void deliver(Fetched fetched) {
+            if (stopped) {
+                return;
             }
-        }
-
-        @Override
-        public void ended(LookProgress request, @Nullable RequestFailure error, Page page) {
-            deadline.cancel();
+            RequestFailure error = fetched.failure();
             try {
                 if (error == null) {
-                    coordinator.completed(member, lane, page);
+                    coordinator.completed(member, lane, fetched.page());
                 } else {
                     coordinator.failed(
                             member.name(),
@@ -216,15 +208,10 @@ final class RpcFollower {
             dispatchSoon();
         }
 
-        @Override
-        public void closedUnexpectedly() {
-            // The next request reconnects.
-        }
-
         void stop() {
-            deadline.cancel();
+            stopped = true;
             pause.cancel();
-            client.stop();
+            connection.close();
             intakes.close();
             coordinator.remove(member.name());
         }

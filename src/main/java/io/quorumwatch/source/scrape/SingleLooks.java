@@ -1,11 +1,8 @@
 package io.quorumwatch.source.scrape;
 
-import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
@@ -30,9 +27,8 @@ public final class SingleLooks extends VerticleBase {
     private final ScrapeObserver observer;
     private final ScrapeSettings settings;
     private final AgentClock clock;
-    private final Deque<Single> waiting = new ArrayDeque<>();
-    private final List<Shared> shared = new ArrayList<>();
-    private int running;
+    private final Deque<MemberFetcher> waiting = new ArrayDeque<>();
+    private final List<MemberFetcher.Shared> shared = new ArrayList<>();
 
     /**
      * @param readers tells what is wanted of a cluster's pages, and is asked for nothing else
@@ -66,94 +62,38 @@ public final class SingleLooks extends VerticleBase {
     @Override
     public Future<?> start() {
         for (ClusterConfig cluster : clusters) {
-            Shared parts = new Shared(cluster);
-            shared.add(parts);
+            LookReader reader = readers.apply(cluster);
+            IntakePool intakes = new IntakePool(reader.format(), reader.parsers(settings.limits()), settings);
+            MemberFetcher.Shared fetching =
+                    MemberFetcher.Shared.create(vertx, cluster, reader, intakes, settings, clock);
+            shared.add(fetching);
             for (MemberConfig member : cluster.members()) {
                 if (member.metrics() != null) {
-                    waiting.add(new Single(parts, member, Endpoint.of(member)));
+                    waiting.add(new MemberFetcher(fetching, member, reader.inquiry(member)));
                 }
             }
         }
-        goOn();
+        for (int i = 0; i < MOST_AT_ONCE; i++) {
+            scrapeNext();
+        }
         return Future.succeededFuture();
     }
 
     @Override
     public Future<?> stop() {
         waiting.clear();
-        return Future.join(shared.stream().map(Shared::close).toList());
+        shared.forEach(fetching -> fetching.metrics().close());
+        return Future.join(shared.stream().map(MemberFetcher.Shared::close).toList());
     }
 
-    private void goOn() {
-        while (running < MOST_AT_ONCE && !waiting.isEmpty()) {
-            running++;
-            waiting.remove().begin();
-        }
-    }
-
-    /** What the looks at one cluster have in common. */
-    private final class Shared {
-
-        private final ClusterConfig cluster;
-        private final Connector connector;
-        private final IntakePool intakes;
-        private final ScrapeClient.Factory clients;
-        private final LookReader reader;
-
-        Shared(ClusterConfig cluster) {
-            this.cluster = cluster;
-            connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
-            reader = readers.apply(cluster);
-            intakes = new IntakePool(reader.format(), reader.parsers(settings.limits()), settings);
-            clients = new ScrapeClient.Factory(cluster.name(), reader, connector, intakes, settings, clock);
-        }
-
-        Future<Void> close() {
-            intakes.close();
-            clients.close();
-            return connector.close();
-        }
-    }
-
-    /** One member, looked at once. */
-    private final class Single implements ScrapeClient.Listener {
-
-        private final Shared parts;
-        private final ScrapeClient client;
-        private final Alarm deadline;
-
-        Single(Shared parts, MemberConfig member, Endpoint target) {
-            this.parts = parts;
-            client = parts.clients.client(member, target, parts.reader.inquiry(member), this);
-            deadline = new Alarm(Timers.of(vertx), clock, this::expire);
-        }
-
-        /** A look whose end was noticed late has a moment more. */
-        private void expire() {
-            client.expire();
-            Duration left = client.timeLeft();
-            if (left != null) {
-                deadline.setIn(left);
-            }
-        }
-
-        void begin() {
-            deadline.setIn(parts.cluster.scrapeTimeout());
-            client.scrape(parts.cluster.scrapeTimeout(), false);
-        }
-
-        @Override
-        public void scraped(Look scrape, long bytes, Duration took) {
-            deadline.cancel();
-            client.stop();
-            running--;
-            observer.looked(scrape, bytes, took);
-            goOn();
-        }
-
-        @Override
-        public void closedUnexpectedly() {
-            // Nothing is looked at twice.
+    private void scrapeNext() {
+        MemberFetcher fetcher = waiting.poll();
+        if (fetcher != null) {
+            var unused = fetcher.fetch(false).onSuccess(fetched -> {
+                fetcher.close();
+                observer.looked(fetched.scrape(), fetched.bytes(), fetched.took());
+                context.runOnContext(next -> scrapeNext());
+            });
         }
     }
 }

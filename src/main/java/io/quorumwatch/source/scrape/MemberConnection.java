@@ -1,0 +1,201 @@
+package io.quorumwatch.source.scrape;
+
+import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.RequestFailure.Kind;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.client.ErrorBody;
+import io.quorumwatch.client.Failure;
+import io.quorumwatch.source.check.HttpSession;
+import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Deadline;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpHeaders;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A keep-alive connection to one endpoint of a member, for one request at a time. It opens on demand, and closes after a failure, because
+ * the rest of that response may still arrive. Used from one event loop only.
+ */
+final class MemberConnection {
+
+    /** Shorter than that of checks, as the next scrape is due soon. */
+    private static final Deadline.Grace GRACE =
+            new Deadline.Grace(Duration.ofMillis(50), Duration.ofMillis(100), () -> false);
+
+    private static final RequestFailure CANCELLED = RequestFailure.of(ScrapeFailure.INTERNAL);
+    private static final int BAD_REQUEST = 400;
+
+    private final Endpoint target;
+    private final @Nullable Inquiry inquiry;
+    private final Connector connector;
+    private final IntakePool intakes;
+    private final AgentClock clock;
+    private final Deadline deadline;
+
+    private Runnable idleCloseHandler = () -> {};
+    private Connector.@Nullable Opened open;
+    private @Nullable Exchange current;
+    private MultiMap sentHeaders = HttpHeaders.headers();
+    private boolean connecting;
+    private boolean closed;
+    private boolean everAccepted;
+
+    /** The kernel needs three seconds to find that there is no route, so that result also stands for the timeouts that follow. */
+    private RequestFailure connectTimeout = RequestFailure.CONNECT_TIMEOUT;
+
+    /** {@code inquiry} supplies the body of each request, and is null for a {@code GET}. */
+    MemberConnection(
+            Endpoint target,
+            @Nullable Inquiry inquiry,
+            Connector connector,
+            IntakePool intakes,
+            Timers timers,
+            AgentClock clock) {
+        this.target = target;
+        this.inquiry = inquiry;
+        this.connector = connector;
+        this.intakes = intakes;
+        this.clock = clock;
+        deadline = new Deadline(timers, clock, GRACE, this::onTimeout);
+    }
+
+    /** The handler runs when the member closes the idle connection without having announced it. */
+    void idleCloseHandler(Runnable handler) {
+        idleCloseHandler = handler;
+    }
+
+    /**
+     * Sends the request. It is retried once if a reused connection turns out to be closed, or to have outdated credentials. The future
+     * never fails.
+     *
+     * @param suspect also retry on a new connection: a dying process may still accept one, and reset it at once
+     */
+    Future<Fetched> fetch(Duration timeout, boolean suspect) {
+        String body = inquiry == null ? null : inquiry.next(null);
+        if (closed || (inquiry != null && body == null)) {
+            return Future.succeededFuture(new Fetched(0, Page.EMPTY, null, 0, CANCELLED));
+        }
+        boolean mayRetry = suspect || open != null;
+        deadline.setIn(timeout);
+        return attempt(body)
+                .compose(first ->
+                        mayRetry && (first.closedWithoutResponse() || first.failedWith(ScrapeFailure.UNAUTHORIZED))
+                                ? attempt(body)
+                                : Future.succeededFuture(first))
+                .andThen(ended -> deadline.cancel())
+                .compose(this::refineFailure);
+    }
+
+    /** The server's own text for an error status, without our credentials. */
+    @Nullable
+    String explanation(Fetched fetched) {
+        return fetched.status() < BAD_REQUEST || fetched.body() == null
+                ? null
+                : ErrorBody.explanation(fetched.body(), text -> target.scrub(text, sentHeaders));
+    }
+
+    /** Also ends a running request. */
+    void close() {
+        closed = true;
+        fail(CANCELLED);
+        disconnect();
+    }
+
+    private Future<Fetched> attempt(@Nullable String body) {
+        Exchange exchange = new Exchange(intakes, body);
+        current = exchange;
+        if (open != null) {
+            exchange.send(open);
+        } else if (!connecting) {
+            // Connecting may outlast this request. It then serves the next, so that attempts never pile up.
+            connecting = true;
+            var unused = connector.open(target).onComplete(this::onConnected, this::onConnectFailed);
+        }
+        return exchange.result().andThen(ended -> onEnded(ended.result(), exchange.response()));
+    }
+
+    private void onConnected(Connector.Opened opened) {
+        connecting = false;
+        connectTimeout = RequestFailure.CONNECT_TIMEOUT;
+        open = opened;
+        sentHeaders = opened.request().getHeaders();
+        opened.connection().closeHandler(ignored -> onClosed(opened));
+        if (closed) {
+            disconnect();
+        } else if (current != null) {
+            current.send(opened);
+        }
+    }
+
+    private void onConnectFailed(Throwable thrown) {
+        connecting = false;
+        RequestFailure classified = Failure.classify(thrown);
+        RequestFailure failure = classified.kind() == Kind.CONNECT_TIMEOUT ? connectTimeout : classified;
+        connectTimeout = failure.kind() == Kind.UNREACHABLE ? failure : RequestFailure.CONNECT_TIMEOUT;
+        fail(failure);
+    }
+
+    private void onClosed(Connector.Opened gone) {
+        if (gone.equals(open)) {
+            open = null;
+            if (current == null) {
+                idleCloseHandler.run();
+            }
+        }
+    }
+
+    private void onTimeout() {
+        // With TLS, the server may have accepted the connection and hang in the handshake.
+        fail(connecting && !target.tls() ? connectTimeout : RequestFailure.TIMEOUT);
+    }
+
+    private void onEnded(Fetched fetched, @Nullable HttpClientResponse response) {
+        current = null;
+        if (response != null && intakes.refusal(fetched.status()) == null) {
+            everAccepted = true;
+        } else if (response != null && inquiry != null) {
+            inquiry.refused(fetched.status(), response.getHeader("Retry-After"));
+        }
+        if (fetched.failure() != null) {
+            disconnect();
+        } else if (response != null && HttpSession.announcesClose(response)) {
+            open = null;
+        }
+    }
+
+    /** Adds what one exchange cannot know: that the scheme may be wrong, or that the fault is the agent's. */
+    private Future<Fetched> refineFailure(Fetched fetched) {
+        RequestFailure failure = fetched.failure();
+        if (failure == null || closed) {
+            return Future.succeededFuture(fetched);
+        }
+        // On a TLS port, servers close a plain connection. Those written in Go first respond with 400.
+        boolean mayRequireTls = !everAccepted && !target.tls();
+        if (mayRequireTls && fetched.closedWithoutResponse()) {
+            failure = failure.withDetail("closed without a response").suggestingTls();
+        } else if (mayRequireTls && failure.status() == BAD_REQUEST) {
+            failure = failure.suggestingTls();
+        }
+        return connector.explain(failure, target, clock.wall()).map(fetched::withFailure);
+    }
+
+    private void fail(RequestFailure failure) {
+        if (current != null) {
+            current.fail(failure);
+        }
+    }
+
+    private void disconnect() {
+        Connector.Opened closing = open;
+        open = null;
+        if (closing != null) {
+            var unused = closing.connection().close();
+        }
+    }
+}

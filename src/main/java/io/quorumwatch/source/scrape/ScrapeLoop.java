@@ -1,0 +1,237 @@
+package io.quorumwatch.source.scrape;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Scrapes one member. {@link #scrape} is the whole job, and the rest decides when it runs: at each tick, after an unexpected close, and on
+ * request. Scrapes never overlap. Used from one event loop only.
+ */
+final class ScrapeLoop {
+
+    private static final Logger logger = LoggerFactory.getLogger(ScrapeLoop.class);
+
+    /** Up to this scrape interval, a changed probe or check waits for the next tick. */
+    private static final Duration SHORT_INTERVAL = Duration.ofSeconds(2);
+
+    private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+
+    /**
+     * What the loops of one cluster share.
+     *
+     * @param filter applied to each scrape before the reader and the observer see it
+     */
+    record Shared(
+            MemberFetcher.Shared fetching,
+            ClusterChecks checks,
+            PeerCertificates peers,
+            UnaryOperator<Look> filter,
+            ScrapeObserver observer,
+            Consumer<MemberReading> publisher) {}
+
+    private final Shared shared;
+    private final MemberConfig member;
+    private final Runnable onUnexpectedClose;
+    private final AgentClock clock;
+    private final MemberFetcher fetcher;
+    private final MemberProber prober;
+    private final List<Checker> checkers;
+    private final Alarm requestedStart;
+    private final ConnectionHabit habit = new ConnectionHabit();
+    private final ExtraLooks extraScrapes = new ExtraLooks();
+    private final DroppedLinesLogger droppedLines = new DroppedLinesLogger();
+
+    private @Nullable MemberReading latest;
+    private boolean ticked;
+    private boolean scraping;
+    private boolean stopped;
+
+    /** Completed by the next scrape that starts. */
+    private @Nullable Promise<Void> requested;
+
+    /** {@code onUnexpectedClose} runs when the member closes its connection as a dying process would. */
+    ScrapeLoop(Shared shared, MemberConfig member, @Nullable Inquiry inquiry, Runnable onUnexpectedClose) {
+        this.shared = shared;
+        this.member = member;
+        this.onUnexpectedClose = onUnexpectedClose;
+        clock = shared.fetching().clock();
+        fetcher = new MemberFetcher(shared.fetching(), member, inquiry);
+        fetcher.idleCloseHandler(this::onClose);
+        prober = shared.checks()
+                .prober(shared.fetching().connector(), Endpoint.of(member), shared.peers(), this::onResultChanged);
+        checkers = shared.checks().of(member, changed -> {
+            if (changed) {
+                onResultChanged();
+            }
+        });
+        requestedStart = new Alarm(shared.fetching().timers(), clock, this::startRequested);
+    }
+
+    /** Fetches, adds the probe and the checks, reads, and publishes. */
+    private Future<Void> scrape(boolean extra) {
+        // Taken first, so that a reading's metrics are never older than its probe.
+        ProbeResult probe = prober.latest();
+        scraping = true;
+        return fetcher.fetch(extra).andThen(ended -> scraping = false).map(fetched -> {
+            if (!stopped) {
+                Look scrape =
+                        shared.filter().apply(fetched.scrape().withProbe(probe).withChecks(latestChecks()));
+                MemberReading reading = read(scrape);
+                shared.observer().looked(scrape, fetched.bytes(), fetched.took());
+                shared.observer().read(scrape, reading);
+                shared.publisher().accept(reading);
+                followUp(fetched.scrape(), reading);
+            }
+            return null;
+        });
+    }
+
+    private List<ClientCheck> latestChecks() {
+        return checkers.stream().map(Checker::latest).filter(Objects::nonNull).toList();
+    }
+
+    /** A bug in the reader fails only this scrape. Publishing nothing would look like a silent member. */
+    private MemberReading read(Look scrape) {
+        try {
+            return shared.fetching().reader().read(scrape);
+        } catch (RuntimeException bug) {
+            logger.error("look_reading_faulty", bug);
+            return MemberReading.failed(
+                    scrape.watched(),
+                    member.name(),
+                    member.role(),
+                    scrape.askedAt(),
+                    scrape.answeredAt(),
+                    Objects.requireNonNullElse(scrape.failure(), ScrapeFailure.INTERNAL),
+                    scrape.error(),
+                    scrape.extra());
+        }
+    }
+
+    /** A failure, recovery or restart brings probes, checks or another scrape forward. */
+    private void followUp(Look scrape, MemberReading reading) {
+        latest = reading;
+        droppedLines.onScrape(scrape, clock.nanos());
+        checkers.forEach(checker -> checker.onReading(reading));
+        prober.onScrape(scrape.failure(), reading.restarted());
+        habit.looked(scrape.failure(), reading.restarted());
+        if (scrape.failure() == ScrapeFailure.CLOSED && !scrape.extra()) {
+            onClose();
+        }
+    }
+
+    /** Starts the scheduled scrape, unless one is still running. */
+    void tick() {
+        if (ticked || !prober.addsInformation()) {
+            start(false);
+        } else {
+            // The first reading includes a probe: otherwise a cluster with an armed alarm would start out as ready.
+            var unused = prober.probeSoon().onSuccess(probed -> {
+                if (latest == null) {
+                    start(false);
+                }
+            });
+        }
+        ticked = true;
+    }
+
+    /** Starts a scrape outside the schedule, at most once a second. */
+    void scrapeExtra() {
+        if (!scraping && extraScrapes.take(clock.nanos())) {
+            start(true);
+        }
+    }
+
+    /** Probes and then scrapes. A member that times out is skipped, because extra scrapes would crowd out those that count as failures. */
+    Future<Void> refresh() {
+        fetcher.refresh();
+        return timesOut() ? Future.succeededFuture() : prober.refresh().compose(probed -> request());
+    }
+
+    /** A pod's state may differ, so that an outage of the API server disturbs no connection or check. */
+    boolean scrapes(MemberConfig other) {
+        return member.isSameMember(other)
+                && (member.pod() == null || Endpoint.of(member).equals(Endpoint.of(other)));
+    }
+
+    /** Closes the connections. Nothing is published after this. */
+    void stop() {
+        stopped = true;
+        fetcher.close();
+        prober.stop();
+        checkers.forEach(Checker::stop);
+        requestedStart.cancel();
+        if (requested != null) {
+            requested.tryComplete();
+        }
+    }
+
+    private void start(boolean extra) {
+        if (scraping || stopped) {
+            return;
+        }
+        Promise<Void> waiting = requested;
+        requested = null;
+        requestedStart.cancel();
+        var unused = scrape(extra).onComplete(ended -> {
+            if (ended.failed()) {
+                logger.error("poll_attempt_failed", ended.cause());
+            }
+            if (waiting != null) {
+                waiting.complete();
+            }
+        });
+    }
+
+    /** Completes when a scrape that starts after this call has ended. */
+    private Future<Void> request() {
+        if (stopped || timesOut()) {
+            return Future.succeededFuture();
+        }
+        if (requested == null) {
+            requested = Promise.promise();
+            requestedStart.setIn(Duration.ZERO);
+        }
+        return requested.future();
+    }
+
+    private void startRequested() {
+        scrapeExtra();
+        if (requested != null) {
+            requestedStart.setIn(RETRY_DELAY);
+        }
+    }
+
+    private void onResultChanged() {
+        if (latest != null && shared.fetching().cluster().pollEvery().compareTo(SHORT_INTERVAL) > 0) {
+            var unused = request();
+        }
+    }
+
+    private void onClose() {
+        if (habit.noteClose()) {
+            scrapeExtra();
+            onUnexpectedClose.run();
+        }
+    }
+
+    private boolean timesOut() {
+        return latest != null && latest.failure() == ScrapeFailure.TIMEOUT;
+    }
+}
