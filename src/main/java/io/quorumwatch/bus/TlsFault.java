@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Why a TLS handshake failed. Older recordings carry it in their error text, so the descriptions are a stored format
  * and must not change.
  */
-public enum TlsFault {
+public enum TlsFault implements Word {
     EXPIRED("its certificate has expired"),
     NOT_YET_VALID("its certificate is not valid yet"),
     UNTRUSTED("its certificate is not signed by a trusted authority"),

@@ -82,7 +82,9 @@ final class LookParser {
                 node.path("extra").asBoolean(),
                 ProbeJson.read(node),
                 ResponsesJson.read(node),
-                ProbeJson.readChecks(node));
+                ProbeJson.readChecks(node),
+                failure == null ? null : CauseJson.read(node),
+                node.path("explanation").textValue());
     }
 
     private static boolean isTime(JsonNode at) {

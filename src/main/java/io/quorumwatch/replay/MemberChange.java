@@ -3,9 +3,12 @@ package io.quorumwatch.replay;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.source.discovery.RosterInputs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -16,19 +19,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** The members that a recorded cluster has from this time on. Each is one line of {@value #FILE}. */
-record MemberChange(Instant at, List<MemberConfig> members) {
+/**
+ * One line of {@value #FILE}.
+ *
+ * @param members those that the recorder watched from this time on
+ * @param inputs what it chose them from; null in recordings of releases up to 0.3.0
+ */
+record MemberChange(
+        Instant at, List<MemberConfig> members, @Nullable RosterInputs inputs) {
 
     static final String FILE = "members.jsonl";
     private static final int VERSION = 1;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     String line() throws IOException {
-        var entries = members.stream().map(MemberChange::entry).toList();
-        return JSON.writeValueAsString(
-                        Map.of(FormatVersion.FIELD, VERSION, "at", at.toEpochMilli(), "members", entries))
-                + "\n";
+        ObjectNode json = JSON.createObjectNode()
+                .put(FormatVersion.FIELD, VERSION)
+                .put("at", at.toEpochMilli())
+                .putPOJO("members", entries(members));
+        if (inputs != null) {
+            json.putObject("inputs")
+                    .putPOJO("configured", entries(inputs.configured()))
+                    .putPOJO("discovered", entries(inputs.discovered()))
+                    .putPOJO(
+                            "allow",
+                            inputs.memberList() == null
+                                    ? null
+                                    : inputs.memberList().patterns())
+                    .put("tls", inputs.tls());
+        }
+        return JSON.writeValueAsString(json) + "\n";
     }
 
     static List<MemberChange> read(Path recording) throws IOException {
@@ -41,14 +63,35 @@ record MemberChange(Instant at, List<MemberConfig> members) {
                     text.substring(0, text.lastIndexOf('\n') + 1).lines().toList()) {
                 JsonNode json = JSON.readTree(line);
                 FormatVersion.require(json, VERSION, file);
-                var members = json.required("members").valueStream().map(MemberChange::member);
                 changes.add(new MemberChange(
-                        Instant.ofEpochMilli(json.required("at").asLong()), members.toList()));
+                        Instant.ofEpochMilli(json.required("at").asLong()),
+                        readMembers(json.required("members")),
+                        json.has("inputs") ? readInputs(json.path("inputs")) : null));
             }
         } catch (JacksonException | IllegalArgumentException | DateTimeParseException invalid) {
             throw new BadRecordingException(file + ": line " + (changes.size() + 1) + " is invalid");
         }
         return changes;
+    }
+
+    private static RosterInputs readInputs(JsonNode json) {
+        JsonNode allow = json.path("allow");
+        return new RosterInputs(
+                readMembers(json.required("configured")),
+                readMembers(json.required("discovered")),
+                allow.isArray()
+                        ? new AllowedHosts(
+                                allow.valueStream().map(JsonNode::asText).toList())
+                        : null,
+                json.path("tls").asBoolean());
+    }
+
+    private static List<MemberConfig> readMembers(JsonNode json) {
+        return json.valueStream().map(MemberChange::member).toList();
+    }
+
+    private static List<Map<String, Object>> entries(List<MemberConfig> members) {
+        return members.stream().map(MemberChange::entry).toList();
     }
 
     private static Map<String, Object> entry(MemberConfig member) {

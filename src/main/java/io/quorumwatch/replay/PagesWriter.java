@@ -2,7 +2,7 @@ package io.quorumwatch.replay;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.scrape.Look;
@@ -11,16 +11,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes {@code pages.jsonl.gz}, which {@link RecordedPages} reads, look by look. Blocks; used by one thread at a time. */
 final class PagesWriter implements Closeable {
 
     private static final int BUFFER_BYTES = 1 << 16;
-
-    private static final Pattern STATUS = Pattern.compile("status ([1-5]\\d\\d)");
 
     private final OutputStream out;
 
@@ -38,17 +34,7 @@ final class PagesWriter implements Closeable {
         json.put("member", look.member().name());
         ByteBuffer page = look.body();
         if (page == null) {
-            json.put("error", Objects.requireNonNull(look.failure()).word());
-            // The status, the TLS error and a failure to connect decide the diagnosis. The server's own text is not
-            // recorded.
-            Matcher status = STATUS.matcher(String.valueOf(look.error()));
-            if (look.failure() == ScrapeFailure.BAD_STATUS && status.find()) {
-                json.put("error_status", Integer.parseInt(status.group(1)));
-            } else if (look.failure() == ScrapeFailure.TLS && look.error() != null) {
-                json.put("tls_error", look.error());
-            } else if (MemberReading.NO_CONNECTION.equals(look.error())) {
-                json.put("timeout_error", look.error());
-            }
+            writeFailure(json, look);
         } else {
             json.put("status", 200);
             json.put("body", Urls.scrubResponse(PageText.of(page), look.member().metrics()));
@@ -57,10 +43,27 @@ final class PagesWriter implements Closeable {
             json.put("extra", true);
         }
         ResponsesJson.write(json, look.responses(), look.member().metrics());
-        ProbeJson.writeChecks(json, look.checks());
+        ProbeJson.writeChecks(json, look.checks(), look.member().metrics());
         ProbeJson.write(json, look.probe(), look.member().metrics());
         out.write(ResponsesJson.ASCII.writeValueAsBytes(json));
         out.write('\n');
+    }
+
+    private static void writeFailure(ObjectNode json, Look look) {
+        RequestFailure cause = Objects.requireNonNull(look.cause());
+        json.put("error", cause.reason().word());
+        CauseJson.write(json, cause, look.member().metrics());
+        if (look.explanation() != null) {
+            json.put("explanation", look.explanation());
+        }
+        // Releases up to 0.3.0 read these instead of the cause.
+        if (cause.reason() == ScrapeFailure.BAD_STATUS && cause.status() != 0) {
+            json.put("error_status", cause.status());
+        } else if (cause.reason() == ScrapeFailure.TLS && cause.detail() != null) {
+            json.put("tls_error", cause.detail());
+        } else if (cause.kind() == RequestFailure.Kind.CONNECT_TIMEOUT) {
+            json.put("timeout_error", cause.detail());
+        }
     }
 
     /** From now on all that was written can be read, whatever becomes of this process. */

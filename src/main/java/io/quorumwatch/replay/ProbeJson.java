@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
 import java.net.URI;
@@ -14,6 +16,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,7 @@ final class ProbeJson {
         ObjectNode json = line.putObject("probe");
         writeTime(json, "at", connection.at());
         writeFailure(json, connection.failure());
+        CauseJson.write(json, connection.cause(), url);
         if (connection.error() != null) {
             json.put("detail", connection.error());
         }
@@ -73,51 +77,55 @@ final class ProbeJson {
                             failure(response)));
         }
         Instant expiry = time(probe.path("certificate_expiry"));
+        RequestFailure cause = CauseJson.read(probe);
         return new ProbeResult(
                 new Connection(
                         at,
-                        failure(probe),
-                        probe.path("detail").textValue(),
+                        cause == null ? failure(probe) : cause.reason(),
+                        cause == null ? probe.path("detail").textValue() : cause.detail(),
                         expiry,
-                        time(probe.path("client_certificate_expiry"))),
+                        time(probe.path("client_certificate_expiry")),
+                        cause),
                 responses,
                 readPeerCertificates(probe));
     }
 
     /** Writes the optional field {@code checks}: the latest result of each kind. */
-    static void writeChecks(ObjectNode line, List<ClientCheck> checks) {
+    static void writeChecks(ObjectNode line, List<ClientCheck> checks, @Nullable URI url) {
         for (ClientCheck check : checks) {
-            line.withObjectProperty("checks")
+            ObjectNode json = line.withObjectProperty("checks")
                     .putObject(check.kind().word())
                     .put("outcome", check.outcome().word())
                     .put("at", check.at().toEpochMilli())
                     .put("seconds", check.seconds())
                     .put("error", check.error())
                     .put("fault", check.fault() == null ? null : check.fault().word());
+            CauseJson.write(json, check.cause(), url);
         }
     }
 
     /** Ignores kinds, outcomes and faults that this release does not know. */
     static List<ClientCheck> readChecks(JsonNode line) {
         return Arrays.stream(ClientCheck.Kind.values())
-                .flatMap(kind -> {
-                    JsonNode check = line.path("checks").path(kind.word());
-                    return Arrays.stream(ClientCheck.Outcome.values())
-                            .filter(outcome ->
-                                    outcome.word().equals(check.path("outcome").textValue()))
-                            .map(outcome -> new ClientCheck(
-                                    kind,
-                                    outcome,
-                                    Instant.ofEpochMilli(check.path("at").asLong()),
-                                    check.path("seconds").asDouble(),
-                                    check.path("error").textValue(),
-                                    Arrays.stream(ClientCheck.Fault.values())
-                                            .filter(fault -> fault.word()
-                                                    .equals(check.path("fault").textValue()))
-                                            .findFirst()
-                                            .orElse(null)));
-                })
+                .map(kind -> readCheck(kind, line.path("checks").path(kind.word())))
+                .filter(Objects::nonNull)
                 .toList();
+    }
+
+    private static @Nullable ClientCheck readCheck(ClientCheck.Kind kind, JsonNode json) {
+        ClientCheck.Outcome outcome = CauseJson.named(ClientCheck.Outcome.values(), json.path("outcome"));
+        if (outcome == null) {
+            return null;
+        }
+        ClientCheck recorded = new ClientCheck(
+                kind,
+                outcome,
+                Instant.ofEpochMilli(json.path("at").asLong()),
+                json.path("seconds").asDouble(),
+                json.path("error").textValue(),
+                CauseJson.named(ClientCheck.Fault.values(), json.path("fault")));
+        RequestFailure cause = CauseJson.read(json);
+        return cause == null ? recorded : Checker.reevaluate(recorded, cause);
     }
 
     private static void writeTime(ObjectNode json, String name, @Nullable Instant time) {

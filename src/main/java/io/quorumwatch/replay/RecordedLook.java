@@ -1,6 +1,7 @@
 package io.quorumwatch.replay;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.ProbeResult;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param probe the latest probe of the member; null if none was recorded
  * @param responses the responses to the profile's JSON requests, by name
  * @param checks the latest client check of each kind
+ * @param cause why the scrape failed; null if it did not, and in recordings of releases up to 0.3.0
+ * @param explanation the server's own text for an error status
  */
 public record RecordedLook(
         long line,
@@ -35,4 +38,23 @@ public record RecordedLook(
         boolean extra,
         @Nullable ProbeResult probe,
         Map<String, JsonResponse> responses,
-        List<ClientCheck> checks) {}
+        List<ClientCheck> checks,
+        @Nullable RequestFailure cause,
+        @Nullable String explanation) {
+
+    /** A scrape without a recorded cause. */
+    public RecordedLook(
+            long line,
+            Instant askedAt,
+            Instant answeredAt,
+            String member,
+            @Nullable ScrapeFailure failure,
+            int status,
+            String body,
+            boolean extra,
+            @Nullable ProbeResult probe,
+            Map<String, JsonResponse> responses,
+            List<ClientCheck> checks) {
+        this(line, askedAt, answeredAt, member, failure, status, body, extra, probe, responses, checks, null, null);
+    }
+}

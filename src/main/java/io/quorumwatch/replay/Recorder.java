@@ -7,8 +7,10 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.JsonSources;
+import io.quorumwatch.source.discovery.DiscoveryListener;
 import io.quorumwatch.source.discovery.DiscoverySettings;
 import io.quorumwatch.source.discovery.MemberDiscovery;
+import io.quorumwatch.source.discovery.RosterInputs;
 import io.quorumwatch.source.logs.EventReader;
 import io.quorumwatch.source.logs.LogFollowers;
 import io.quorumwatch.source.logs.LogSettings;
@@ -42,7 +44,6 @@ public final class Recorder extends VerticleBase {
     private final AgentClock clock;
     private final LogFollowers followers;
     private @Nullable MemberScraper scraper;
-    private final Map<String, ClusterConfig> current = new HashMap<>();
 
     /** @param recording where it goes; closed by whoever made it, when this has been undeployed */
     public Recorder(
@@ -64,13 +65,7 @@ public final class Recorder extends VerticleBase {
     @Override
     public Future<?> start() {
         MemberDiscovery discovery = new MemberDiscovery(
-                cluster -> MemberLists.terms(profiles, cluster),
-                (asked, found) -> context.runOnContext(now -> {
-                    var unused = apply(found);
-                }),
-                DiscoverySettings.usual(),
-                clock,
-                null);
+                cluster -> MemberLists.terms(profiles, cluster), new Members(), DiscoverySettings.usual(), clock, null);
         // The profile's reader is asked too: it knows which members have been restarted, and the scraper is told.
         scraper = new MemberScraper(
                 profiles::readerFor,
@@ -90,11 +85,6 @@ public final class Recorder extends VerticleBase {
     }
 
     private Future<?> apply(AgentConfig found) {
-        for (ClusterConfig cluster : found.clusters()) {
-            if (cluster.discover() != null && !cluster.equals(current.put(cluster.name(), cluster))) {
-                recording.add(cluster.name(), new MemberChange(clock.wall(), cluster.members()));
-            }
-        }
         return Future.join(
                 followers.apply(found.clusters()),
                 Objects.requireNonNull(scraper).apply(found.clusters()));
@@ -110,6 +100,28 @@ public final class Recorder extends VerticleBase {
     private void hear(LogEvent event) {
         if (event.kind() == EventKind.LOG_FOLLOWED) {
             recording.follow(event.watched(), event.member());
+        }
+    }
+
+    /** Follows discovery, and records each change of its inputs or of its result. */
+    private final class Members implements DiscoveryListener {
+
+        private final Map<String, MemberChange> latest = new HashMap<>();
+
+        @Override
+        public void found(AgentConfig configured, AgentConfig found) {
+            context.runOnContext(now -> {
+                var unused = apply(found);
+            });
+        }
+
+        @Override
+        public void resolved(ClusterConfig cluster, RosterInputs inputs) {
+            MemberChange change = new MemberChange(clock.wall(), cluster.members(), inputs);
+            MemberChange before = latest.put(cluster.name(), change);
+            if (before == null || !change.members().equals(before.members()) || !inputs.equals(before.inputs())) {
+                recording.add(cluster.name(), change);
+            }
         }
     }
 

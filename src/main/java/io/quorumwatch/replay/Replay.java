@@ -7,6 +7,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.OwnInstance;
@@ -17,9 +18,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,6 +39,7 @@ public final class Replay {
 
     private final List<Supplier<ReplayedCluster>> fresh = new ArrayList<>();
     private final List<ReplayedCluster> clusters = new ArrayList<>();
+    private final Map<String, ReplayedDiscovery> discoveries = new HashMap<>();
     private List<Maintenance> declared = List.of();
     private Instant restartAt = Instant.MAX;
 
@@ -73,6 +77,7 @@ public final class Replay {
 
         for (ClusterConfig cluster : clusters) {
             Profile profile = profiles.profile(cluster);
+            discoveries.put(cluster.name(), new ReplayedDiscovery(cluster, profiles));
 
             Predicate<String> anothersInstance = OwnInstance.ofOthers(cluster, () -> clusters);
             fresh.add(() -> new ReplayedCluster(
@@ -191,12 +196,7 @@ public final class Replay {
                 restartAt = now.isBefore(restartAt) ? restartAt : Instant.MAX;
                 follow(reels, now, agent);
             }
-            for (MemberChange change = reel.changeDue(now); change != null; change = reel.changeDue(now)) {
-                for (ReplayedCluster cluster : clustersOf(reel)) {
-                    cluster.change(change.members());
-                }
-                agent.change(clusters.stream().map(ReplayedCluster::plan).toList());
-            }
+            followMembers(reel, now, agent);
             RecordedLine line = reel.nextLine();
             if (line != null) {
                 hear(reel, line, agent);
@@ -212,6 +212,28 @@ public final class Replay {
         if (readsLogs && hasBegun) {
             reels.forEach(reel -> remarkMissingLogs(reel, reels.size() == 1 ? "" : reel.name() + "/"));
         }
+    }
+
+    private void followMembers(Reel reel, Instant now, ReplayedAgent agent) {
+        for (MemberChange change = reel.changeDue(now); change != null; change = reel.changeDue(now)) {
+            for (ReplayedCluster cluster : clustersOf(reel)) {
+                changeMembers(cluster, discovery(cluster).apply(change), agent);
+            }
+        }
+        for (ReplayedCluster cluster : clusters) {
+            changeMembers(cluster, discovery(cluster).advanceTo(now), agent);
+        }
+    }
+
+    private void changeMembers(ReplayedCluster cluster, @Nullable List<MemberConfig> members, ReplayedAgent agent) {
+        if (members != null) {
+            cluster.change(members);
+            agent.change(clusters.stream().map(ReplayedCluster::plan).toList());
+        }
+    }
+
+    private ReplayedDiscovery discovery(ReplayedCluster cluster) {
+        return Objects.requireNonNull(discoveries.get(cluster.name()));
     }
 
     private void remarkMissingLogs(Reel reel, String place) {
@@ -258,7 +280,7 @@ public final class Replay {
     private boolean read(Reel reel, RecordedLook look, ReplayedAgent agent) {
         boolean isKnown = false;
         for (ReplayedCluster cluster : clustersOf(reel)) {
-            MemberReading reading = cluster.read(look);
+            MemberReading reading = cluster.read(look, discovery(cluster)::observe);
             if (reading != null) {
                 isKnown = true;
                 readings.accept(reading);

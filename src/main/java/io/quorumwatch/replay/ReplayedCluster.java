@@ -4,7 +4,7 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -13,7 +13,6 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.logs.LogReader;
 import io.quorumwatch.source.exposition.ExpositionLimits;
-import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.scrape.Look;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -98,6 +98,12 @@ final class ReplayedCluster {
     /** What the look says, or null when it is of no member of this cluster. */
     @Nullable
     MemberReading read(RecordedLook look) {
+        return read(look, (scrape, reading) -> {});
+    }
+
+    /** Also passes the scrape and its reading to an observer. */
+    @Nullable
+    MemberReading read(RecordedLook look, BiConsumer<Look, MemberReading> observer) {
         MemberConfig member = members.get(look.member());
         if (member == null) {
             return null;
@@ -106,38 +112,35 @@ final class ReplayedCluster {
                 .filter(check -> check.kind() != ClientCheck.Kind.WRITE
                         || cluster.options().writeCheck() != null)
                 .toList();
-        boolean isAnswered = look.status() != 0;
-        ScrapeFailure failure = isAnswered ? reader.format().refusal(look.status()) : look.failure();
-        if (failure != null) {
-            return reader.read(new Look(
-                            cluster.name(),
-                            member,
-                            look.askedAt(),
-                            look.answeredAt(),
-                            failure,
-                            isAnswered ? "status " + look.status() : look.body().isEmpty() ? null : look.body(),
-                            Page.EMPTY,
-                            look.extra(),
-                            null)
-                    .withResponses(look.responses())
-                    .withChecks(checks));
-        }
-        PageResult page = parse(member.name(), look.body());
-        boolean isAnothers = PageFormat.isAnothers(look.status(), page.failure());
-        MemberReading reading = reader.read(new Look(
-                        cluster.name(),
-                        member,
-                        look.askedAt(),
-                        look.answeredAt(),
-                        isAnothers ? ScrapeFailure.BAD_STATUS : page.failure(),
-                        isAnothers ? "status " + look.status() : null,
-                        page.page(),
-                        look.extra(),
-                        null,
-                        look.probe(),
-                        look.responses())
-                .withChecks(checks));
+        Look scrape = scrape(member, look).withResponses(look.responses()).withChecks(checks);
+        MemberReading reading = reader.read(scrape);
+        observer.accept(scrape, reading);
         return reading.signals().isFalse(Signal.IN_GROUP) && hides(look.body()) ? withoutGroup(reading) : reading;
+    }
+
+    private Look scrape(MemberConfig member, RecordedLook look) {
+        RequestFailure cause = look.cause() == null ? causeFromOlderFields(look) : look.cause();
+        if (cause == null) {
+            PageResult parsed = parse(member.name(), look.body());
+            if (parsed.failure() == null) {
+                return new Look(name(), member, look.askedAt(), look.answeredAt(), null, parsed.page(), look.extra())
+                        .withProbe(look.probe());
+            }
+            cause = PageFormat.isAnothers(look.status(), parsed.failure())
+                    ? RequestFailure.ofStatus(look.status())
+                    : RequestFailure.of(parsed.failure());
+        }
+        return Look.failed(name(), member, look.askedAt(), look.answeredAt(), cause, look.extra())
+                .withExplanation(look.explanation());
+    }
+
+    private @Nullable RequestFailure causeFromOlderFields(RecordedLook look) {
+        if (look.status() != 0) {
+            return reader.format().refusal(look.status()) == null ? null : RequestFailure.ofStatus(look.status());
+        }
+        return look.failure() == null
+                ? null
+                : RequestFailure.fromText(look.failure(), look.body().isEmpty() ? null : look.body());
     }
 
     /** Whether something was taken out of the page: that it does not show a group says nothing then. */

@@ -6,18 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.discovery.RosterInputs;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberChangeTest {
 
@@ -74,6 +80,51 @@ class MemberChangeTest {
                 .contains("m2", "m3");
     }
 
+    /** The recorder of 0.2.0 dropped a dead Consul server as soon as autopilot had removed it. */
+    @Test
+    void theRosterDecidesAgainIfItsInputsWereRecorded() throws IOException {
+        Path recording = Path.of("src/test/resources/findings/consul/member-list-dead-server");
+
+        assertThat(membersOverTime(recording).get(2)).containsExactly("consul-2", "consul-3");
+        assertThat(membersOverTime(withInputs(recording)))
+                .containsExactly(List.of("10.77.0.1:8501"), List.of("consul-1", "consul-2", "consul-3"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stored/members-1", "findings/vault/planned-removal"})
+    void theReplayedRosterFollowsPlannedChangesAsTheRecorderDid(String name) throws IOException {
+        Path recording = Path.of("src/test/resources", name);
+
+        assertThat(membersOverTime(withInputs(recording))).hasSizeGreaterThan(2).isEqualTo(membersOverTime(recording));
+    }
+
+    /** A copy of a recording that followed the member list, as this release would have written it. */
+    private Path withInputs(Path recording) throws IOException {
+        for (String file : List.of(RecordingFiles.CONFIG, RecordingFiles.PAGES)) {
+            Files.copy(recording.resolve(file), directory.resolve(file));
+        }
+        List<MemberChange> changes = MemberChange.read(recording);
+        RosterInputs inputs = new RosterInputs(
+                changes.get(0).members(), List.of(), new AllowedHosts(List.of("10.0.0.0/8", "127.0.0.0/8")), false);
+        StringBuilder lines = new StringBuilder();
+        for (MemberChange change : changes) {
+            lines.append(new MemberChange(change.at(), change.members(), inputs).line());
+        }
+        Files.writeString(directory.resolve(MemberChange.FILE), lines);
+        return directory;
+    }
+
+    private static List<List<String>> membersOverTime(Path recording) throws IOException {
+        Replay replay = new Replay(
+                TestClusters.load(recording.resolve(RecordingFiles.CONFIG)), Profiles.load(), Replay.Sight.PAGES);
+        Set<List<String>> seen = new LinkedHashSet<>();
+        replay.showStates(state -> seen.add(state.plan().cluster().members().stream()
+                .map(MemberConfig::name)
+                .toList()));
+        replay.play(recording, message -> {});
+        return List.copyOf(seen);
+    }
+
     @Test
     void ignoresALineThatWasCutOff() throws IOException {
         Files.writeString(
@@ -92,7 +143,8 @@ class MemberChangeTest {
                 List.of(
                         member.withPod(
                                 new Pod("storage", "uid", "10.0.0.1", Pod.State.EXITED, "exit code 137", KILLED)),
-                        member.withPod(new Pod("storage", "uid", null, Pod.State.DELETED, "", null))));
+                        member.withPod(new Pod("storage", "uid", null, Pod.State.DELETED, "", null))),
+                new RosterInputs(List.of(), List.of(member), null, true));
         Files.writeString(directory.resolve(MemberChange.FILE), change.line());
 
         assertThat(MemberChange.read(directory)).containsExactly(change);

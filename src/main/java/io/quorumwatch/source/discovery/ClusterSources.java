@@ -3,6 +3,7 @@ package io.quorumwatch.source.discovery;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.KubernetesConfig;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.PollLoop;
@@ -138,7 +139,7 @@ final class ClusterSources {
 
     /** The members to watch. A source that has not responded yet adds none. */
     Found resolve(ClusterConfig cluster, MemberTerms terms) {
-        Found all = roster.resolve(cluster, terms, List.of(known(files), known(dns), known(pods)));
+        Found all = roster.resolve(cluster, terms, sources());
         PodTable table = podTable;
         return table == null
                 ? all
@@ -149,6 +150,19 @@ final class ClusterSources {
                                         : member.withPod(table.pod(member.name())))
                                 .toList(),
                         all.problems());
+    }
+
+    RosterInputs inputs(ClusterConfig cluster) {
+        List<MemberConfig> discovered = MemberMerge.of(List.of(), sources()).members();
+        return new RosterInputs(
+                cluster.members(),
+                discovered,
+                config.memberList(),
+                config.access().speaksTls());
+    }
+
+    private List<Found> sources() {
+        return List.of(known(files), known(dns), known(pods));
     }
 
     private static Found known(@Nullable Found found) {

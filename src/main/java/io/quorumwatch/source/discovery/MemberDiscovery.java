@@ -50,7 +50,7 @@ public final class MemberDiscovery extends VerticleBase {
     private static final int DISK_THREADS = 2;
 
     /** Changes within this window are reported together. */
-    private static final Duration BATCH_WINDOW = Duration.ofMillis(100);
+    static final Duration BATCH_WINDOW = Duration.ofMillis(100);
 
     private static final Logger logger = LoggerFactory.getLogger(MemberDiscovery.class);
 
@@ -320,6 +320,7 @@ public final class MemberDiscovery extends VerticleBase {
                     .onSuccess(saved -> send(saved ? List.of(watched) : List.of()));
             tell(name, problems.now(name, all.problems()));
             ClusterConfig next = watched.cluster().withMembers(all.members());
+            listener.resolved(next, watched.sources().inputs(watched.cluster()));
             differs |= !next.equals(merged.put(name, next));
         }
         changed.clear();

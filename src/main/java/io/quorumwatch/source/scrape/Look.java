@@ -189,7 +189,8 @@ public record Look(
         return with(probe, others, explanation, checks);
     }
 
-    Look withExplanation(@Nullable String text) {
+    /** A copy that carries the server's text for an error status. */
+    public Look withExplanation(@Nullable String text) {
         return with(probe, responses, text, checks);
     }
 
