@@ -40,14 +40,19 @@ record Assessment(
             Instant since,
             Severity atMost,
             Supplier<Map<String, Object>> evidence) {
-        see(
-                condition,
-                subject,
-                timeline -> {
-                    timeline.suppliedBy(InputSource.of(view, subject, now));
-                    return timeline.seenTrue(now, since, atMost, doubt);
-                },
-                evidence);
+        Predicate<ConditionTimeline> finding = timeline -> {
+            timeline.suppliedBy(InputSource.of(view, subject, now));
+            return timeline.seenTrue(now, since, atMost, outlastsDoubt(condition) ? AgentDoubt.NONE : doubt);
+        };
+        if (outlastsDoubt(condition)) {
+            lay(condition, subject, finding, evidence);
+        } else {
+            see(condition, subject, finding, evidence);
+        }
+    }
+
+    private boolean outlastsDoubt(ConditionSpec condition) {
+        return now.isBefore(doubt.pagesAfter()) && TimelessEvidence.proves(view.plan(), condition);
     }
 
     @Override
