@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param error the server's own explanation, or else why there was no response; null if the check passed
  * @param fault the kind of error; null if the check passed or got no response, or if the error is not recognized
  * @param cause why there was no response; null if there was one, and in recordings of releases up to 0.3.0
+ * @param clientCertificateExpiry of the agent's certificate for this check; null if it has none, or if scrapes use the same one
  */
 public record ClientCheck(
         Kind kind,
@@ -19,7 +20,19 @@ public record ClientCheck(
         double seconds,
         @Nullable String error,
         @Nullable Fault fault,
-        @Nullable RequestFailure cause) {
+        @Nullable RequestFailure cause,
+        @Nullable Instant clientCertificateExpiry) {
+
+    public ClientCheck(
+            Kind kind,
+            Outcome outcome,
+            Instant at,
+            double seconds,
+            @Nullable String error,
+            @Nullable Fault fault,
+            @Nullable RequestFailure cause) {
+        this(kind, outcome, at, seconds, error, fault, cause, null);
+    }
 
     public ClientCheck(
             Kind kind, Outcome outcome, Instant at, double seconds, @Nullable String error, @Nullable Fault fault) {
@@ -59,7 +72,7 @@ public record ClientCheck(
         TLS(Outcome.DENIED),
         /** A setting of the check is wrong, or a file, database or table that it needs is missing. */
         SETTINGS(Outcome.DENIED),
-        /** The name does not resolve, there is no route, or the connection was closed without a response. */
+        /** The server gave no response, for a reason such as DNS, a route, a proxy, a closed connection or an unknown error. */
         UNREACHABLE(Outcome.DENIED),
         /** The check waits for a lock on its own table or key. */
         LOCK(Outcome.DENIED),
@@ -94,6 +107,11 @@ public record ClientCheck(
         public boolean affectsEveryClient() {
             return outcome == Outcome.FAILED && this != REFUSED && this != READ_ONLY;
         }
+    }
+
+    /** A copy with the expiry of the agent's certificate. */
+    public ClientCheck withClientCertificateExpiry(@Nullable Instant expiry) {
+        return new ClientCheck(kind, outcome, at, seconds, error, fault, cause, expiry);
     }
 
     public boolean passed() {

@@ -43,7 +43,9 @@ final class ImpactRule {
         Impact.Service service = service(state.plan(), state.service(now), readiness);
         Impact.Voters voters = voters(state, now);
         // The last scrape of a survivor can still show the leader that it is about to lose.
-        boolean doubted = mayLockOutClients(state) || (voters != null && voters.up() < voters.quorum());
+        boolean doubted = mayLockOutClients(state)
+                || acceptsNoConnection(state)
+                || (voters != null && voters.up() < voters.quorum());
         return new Impact(
                 service == Impact.Service.SERVING && doubted ? Impact.Service.UNKNOWN : service, members, voters);
     }
@@ -65,11 +67,20 @@ final class ImpactRule {
         return new Impact.Voters(voters.size(), (int) up, membership.majority());
     }
 
+    /** Whether every member fails new connections, for a reason that is not known to be the agent's own. */
+    private static boolean acceptsNoConnection(ClusterState state) {
+        return state.members().stream()
+                .map(ObservedMember::connectionFailure)
+                .allMatch(failure -> failure != null && !failure.kind().isLocal());
+    }
+
     /** Whether a check that used to pass is denied, and passes through no other member. */
     private static boolean mayLockOutClients(ClusterState state) {
         return state.members().stream()
                 .flatMap(member -> member.checkFailures().stream())
-                .filter(failure -> failure.meaning() == CheckFailure.Meaning.LOCKED_OUT && failure.isRepeated())
+                .filter(failure -> failure.meaning() == CheckFailure.Meaning.LOCKED_OUT
+                        && failure.isRepeated()
+                        && !failure.isLocal())
                 .anyMatch(failure -> state.members().stream()
                         .flatMap(member -> member.checks().stream())
                         .noneMatch(check -> check.passed()

@@ -101,6 +101,7 @@ final class ProbeJson {
                     .put("error", check.error())
                     .put("fault", check.fault() == null ? null : check.fault().word());
             CauseJson.write(json, check.cause(), url);
+            writeTime(json, "client_certificate_expiry", check.clientCertificateExpiry());
         }
     }
 
@@ -118,12 +119,13 @@ final class ProbeJson {
             return null;
         }
         ClientCheck recorded = new ClientCheck(
-                kind,
-                outcome,
-                Instant.ofEpochMilli(json.path("at").asLong()),
-                json.path("seconds").asDouble(),
-                json.path("error").textValue(),
-                CauseJson.named(ClientCheck.Fault.values(), json.path("fault")));
+                        kind,
+                        outcome,
+                        Instant.ofEpochMilli(json.path("at").asLong()),
+                        json.path("seconds").asDouble(),
+                        json.path("error").textValue(),
+                        CauseJson.named(ClientCheck.Fault.values(), json.path("fault")))
+                .withClientCertificateExpiry(time(json.path("client_certificate_expiry")));
         RequestFailure cause = CauseJson.read(json);
         return cause == null ? recorded : Checker.reevaluate(recorded, cause);
     }

@@ -26,7 +26,7 @@ public record CheckFailure(ClientCheck check, Meaning meaning, Instant since) {
         LOCKED,
         /** The member commits the writes of other clients. */
         AGENT_ONLY,
-        /** The check used to pass, and is now denied or cannot reach the member. Clients may be affected too. */
+        /** The check used to pass, and now fails without {@link OutageEvidence}. Clients may be affected too. */
         LOCKED_OUT,
         OUTAGE
     }
@@ -53,7 +53,7 @@ public record CheckFailure(ClientCheck check, Meaning meaning, Instant since) {
         if (others == Others.SERVED || (others == Others.ACTIVE && !timedOut && wasTurnedAway(check))) {
             return Meaning.AGENT_ONLY;
         }
-        return check.failed() ? Meaning.OUTAGE : Meaning.LOCKED_OUT;
+        return OutageEvidence.isProof(check) ? Meaning.OUTAGE : Meaning.LOCKED_OUT;
     }
 
     /** Whether the member was reached, and took too long. */
@@ -68,6 +68,11 @@ public record CheckFailure(ClientCheck check, Meaning meaning, Instant since) {
         return check.fault() == null
                 ? check.kind() == Kind.CONNECT || !check.failed()
                 : !Set.of(Fault.NO_SPACE, Fault.READ_ONLY, Fault.UNAVAILABLE).contains(check.fault());
+    }
+
+    /** Whether the fault is known to be the agent's own. */
+    public boolean isLocal() {
+        return check.cause() != null && check.cause().kind().isLocal();
     }
 
     /** Whether a later run has failed too. */

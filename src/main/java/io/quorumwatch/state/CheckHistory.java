@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * What one member's client checks have shown, and the evidence that they are weighed against. Immutable.
  *
  * @param passed the kinds of check that have passed through this member
+ * @param ran the kinds of check that have had any result
  * @param writes the latest scrapes in which a counter of client writes grew, oldest first
  */
-record CheckHistory(Set<Kind> passed, List<Instant> writes, List<CheckFailure> failures) {
+record CheckHistory(Set<Kind> passed, Set<Kind> ran, List<Instant> writes, List<CheckFailure> failures) {
 
-    static final CheckHistory NONE = new CheckHistory(Set.of(), List.of(), List.of());
+    static final CheckHistory NONE = new CheckHistory(Set.of(), Set.of(), List.of(), List.of());
 
     /** The profile's counters for {@link Others#SERVED} and {@link Others#ACTIVE}. */
     private static final String CLIENT_WRITES = "client-writes";
@@ -52,7 +53,10 @@ record CheckHistory(Set<Kind> passed, List<Instant> writes, List<CheckFailure> f
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         kinds.addAll(passed);
         List<CheckFailure> failing = new ArrayList<>();
+        Set<Kind> run = EnumSet.noneOf(Kind.class);
+        run.addAll(ran);
         for (ClientCheck check : checks) {
+            run.add(check.kind());
             if (check.passed()) {
                 kinds.add(check.kind());
             } else {
@@ -60,11 +64,11 @@ record CheckHistory(Set<Kind> passed, List<Instant> writes, List<CheckFailure> f
                         check, CheckFailure.weigh(check, hasPassed(check, cluster), others), failingSince(check)));
             }
         }
-        return new CheckHistory(kinds, moves, List.copyOf(failing));
+        return new CheckHistory(kinds, run, moves, List.copyOf(failing));
     }
 
     CheckHistory unproven() {
-        return new CheckHistory(Set.of(), writes, failures);
+        return new CheckHistory(Set.of(), ran, writes, failures);
     }
 
     private static boolean isSustained(List<Instant> moves, Instant now, Duration staleAfter) {

@@ -76,8 +76,9 @@ public final class ClusterState {
         plan = before.plan;
         positions = before.positions;
         ObservedMember previous = before.members.get(position);
+        MemberReading confirmed = Readings.withConfirmedState(received, before.members);
         ObservedMember member =
-                previous.with(Readings.withoutAliases(received, before.membership.duplicates()), before);
+                previous.with(Readings.withoutAliases(confirmed, before.membership.duplicates()), before);
         List<ObservedMember> next = new ArrayList<>(before.members);
         next.set(position, member);
         members = Collections.unmodifiableList(next);
@@ -217,6 +218,11 @@ public final class ClusterState {
     /** Whether leaders keep falling, or members only remember one: all are visible, and none has a leader that counts. */
     public boolean lacksLeader(Instant now) {
         return hasServed() && !service(now).serves() && new ServiceEvidence(this, now).lacksLeader();
+    }
+
+    /** Whether the cluster does not serve although its followers hear a leader, which does not respond to the agent. No election will help. */
+    public boolean failsUnderUnseenLeader(Instant now) {
+        return service(now).fails() && new ServiceEvidence(this, now).failsUnderUnseenLeader();
     }
 
     /** Whether a member's previous leader fell before it had lasted or committed. */

@@ -3,9 +3,9 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
@@ -180,14 +180,30 @@ public final class ObservedMember {
                 .toList();
     }
 
+    /** Whether a check of this kind has ever had a result. */
+    public boolean hasRun(ClientCheck.Kind kind) {
+        return checks.ran().contains(kind);
+    }
+
     CheckHistory checkHistory() {
         return checks;
     }
 
+    /** Why the latest scrape failed; null if it did not. */
+    public @Nullable RequestFailure scrapeFailure() {
+        return latest == null ? null : latest.cause();
+    }
+
     /** The error of the latest scrape if the member's certificate is outside its validity period, so that every client rejects it. */
     public @Nullable String certificateError() {
-        TlsFault fault = latest == null ? null : TlsFault.of(latest.failure(), latest.error());
-        return latest != null && fault != null && fault.affectsEveryClient() ? latest.error() : null;
+        RequestFailure failure = scrapeFailure();
+        return failure != null && failure.tls() != null && OutageEvidence.isProof(failure) ? failure.message() : null;
+    }
+
+    /** Why the latest new connection failed: that of a failed scrape, or that of the probe beside a scrape that still works. */
+    public @Nullable RequestFailure connectionFailure() {
+        MemberStatus.Connection probe = status().connection();
+        return up() && probe != null ? probe.cause() : scrapeFailure();
     }
 
     /** The member's id in the watched system, if known. */

@@ -152,6 +152,7 @@ final class ServiceEvidence {
             return Reason.BOOTING;
         }
         if (plan.needsLeader()
+                && !failsUnderUnseenLeader()
                 && cluster.claimants().stream()
                         .noneMatch(
                                 leader -> isCurrent(leader) && history(leader).isAttached())) {
@@ -161,6 +162,18 @@ final class ServiceEvidence {
                 .flatMap(member -> member.outageChecks().stream())
                 .anyMatch(check -> check.kind() == ClientCheck.Kind.WRITE);
         return writesFail ? Reason.WRITES_FAILING : Reason.MEMBERS_FAILING;
+    }
+
+    /** Whether followers still hear a leader that does not respond to the agent, and fail the requests that they forward to it. */
+    boolean failsUnderUnseenLeader() {
+        return members().stream().anyMatch(member -> member.reachability(now) == Reachability.UNKNOWN)
+                && cluster.claimants().stream().noneMatch(this::isCurrent)
+                && members().stream()
+                        .filter(this::isCurrent)
+                        .anyMatch(member -> member.signals().isTrue(Signal.HEARS_LEADER)
+                                && history(member).isAttached()
+                                && history(member).serving().fails()
+                                && Symptoms.failsCheck(member));
     }
 
     private boolean isUnseen(ObservedMember member) {

@@ -2,10 +2,9 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberStatus;
-import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.Topology;
@@ -15,15 +14,10 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the latest scrapes show about one member's service, before any of it has lasted long enough to count. */
 final class Symptoms {
-
-    /** Failures that happen on the agent's side and say nothing about other clients. */
-    private static final Set<ScrapeFailure> LOCAL_FAILURES =
-            Set.of(ScrapeFailure.ACCESS, ScrapeFailure.DNS, ScrapeFailure.INTERNAL);
 
     /** A failed scrape triggers a client check. Until its result is due, the previous one holds. */
     private static final Duration RECHECK = Duration.ofSeconds(2);
@@ -53,7 +47,10 @@ final class Symptoms {
         if (member.certificateError() != null) {
             return Serving.Reason.UNHEALTHY;
         }
-        return isDown() ? Serving.Reason.DOWN : Serving.Reason.UNKNOWN;
+        if (isDown()) {
+            return Serving.Reason.DOWN;
+        }
+        return OutageEvidence.respondsOnlyWithErrors(member) ? Serving.Reason.UNHEALTHY : Serving.Reason.UNKNOWN;
     }
 
     /** Whether it is gone for others too. A refused connection alone may be a wrong port. */
@@ -154,18 +151,20 @@ final class Symptoms {
 
     /** Whether the latest probe failed. Its result describes the time at which it started. */
     boolean failsProbe() {
-        MemberStatus status = member.status();
-        ScrapeFailure failure =
-                status.connection() == null ? null : status.connection().failure();
-        return (Objects.equals(status.healthy(), false) && !makesProgress())
-                || (failure != null && !LOCAL_FAILURES.contains(failure));
+        RequestFailure failure = member.connectionFailure();
+        return (Objects.equals(member.status().healthy(), false) && !makesProgress())
+                || (failure != null && (OutageEvidence.isProof(failure) || isDistrust(failure)));
     }
 
     /** Whether new connections fail only because the agent and the member do not trust each other. */
     boolean isLockedOut() {
-        MemberStatus.Connection probe = member.status().connection();
-        TlsFault fault = probe == null ? null : TlsFault.of(probe.failure(), probe.error());
-        return fault != null && !fault.affectsEveryClient() && !reportsFailure();
+        RequestFailure failure = member.connectionFailure();
+        return failure != null && isDistrust(failure) && !reportsFailure();
+    }
+
+    /** Either side may have changed, so the member is neither known to serve nor known to fail. */
+    private static boolean isDistrust(RequestFailure failure) {
+        return failure.kind() == RequestFailure.Kind.TLS && failure.tls() != null && !OutageEvidence.isProof(failure);
     }
 
     /** The first client check that shows that clients fail. */

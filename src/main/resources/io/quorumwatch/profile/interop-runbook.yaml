@@ -50,6 +50,9 @@ remedies:
     If you have audited them another way, set parameters.acknowledged-until to the current Unix time.
   transactions-missing: "Enable the transaction index on {member}, or use a node that serves eth_getTransactionByHash."
   chain-stalled: "Compare the latest block of {member} with an independent node. If both have stopped, check the sequencer; otherwise check this node's sync."
+  endpoint-inconsistent: >-
+    If {member} is a load balancer, compare eth_blockNumber on its backends and take the lagging one out, or give the agent each node's own
+    address. If it is one node, it was rewound: check that it is catching up.
   node-behind: "Check that the rollup node of {member} is running, has peers and can reach the Engine API of {member}."
   credentials-rejected: >-
     op-geth answers 403 to a host name that is not in its `--http.vhosts`: add {host} to that flag, or give the agent the node's IP address.

@@ -27,6 +27,7 @@ group-signals:
   head-age: [*rpc]
   chain-head-age: [*rpc]
   sync-gap: [*rpc]
+  head-regression: [*rpc]
   safe-head-age: [*rpc]
   finalized-head-age: [*rpc]
   blocks-unchecked: [*rpc]
@@ -91,6 +92,14 @@ rules:
     above: sync-gap-blocks
     summary: "{member} is behind another node of its chain"
     description: "It trails by more than {sync-gap-blocks} blocks. Messages are checked against the other node."
+  endpoint-inconsistent:
+    concern: member
+    value: head-regression
+    above: sync-gap-blocks
+    for: {warning: 0s, clear-after: 30s}
+    summary: "{member} returns older blocks than it did before"
+    description: "Its latest block went back by more than {sync-gap-blocks}. A backend behind its load balancer lags, or the node was rewound."
+    explains: [node-behind, blocks-unchecked, messages-unread]
   message-unverified:
     value: messages-undecided
     above: message-undecided-seconds

@@ -59,7 +59,8 @@ remedies:
       step:
         - &limit >-
           Count the connections from the agent's address to {member} (`ss -tn`). At `limits.http_max_conns_per_client` the server rejects
-          more from that address, but still serves others. Close the idle ones or raise that limit.
+          more from that address, but still serves others. Clients that share the address are affected too.
+          Close the idle ones or raise that limit.
         - Otherwise {certificate}.
     - step: [*limit, "Otherwise check the file descriptor limit (LimitNOFILE) on {host}."]
   connections-failing.first: *limit

@@ -91,7 +91,7 @@ charts:
   commits: {title: Entries committed per second, rate: commit-index}
 
 conditions:
-  connections-failing: {explains: [member-not-serving]}
+  connections-failing: {explains: [member-not-serving, client-check-failing]}
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
   member-lagging: {page: 5m}
   # No signal shows heartbeats, elections or waiting writes.

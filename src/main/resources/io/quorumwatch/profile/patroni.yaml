@@ -31,7 +31,6 @@ checks:
   connect:
     protocol: postgres
     port: &port [postgres-port, advertised-port]
-    when: advertised-port
     hint: open PostgreSQL's port to the agent, or set the parameter postgres-port
   write:
     protocol: postgres
@@ -45,13 +44,17 @@ limits:
   raft-lag-entries: 16777216
 
 signals:
-  in-group: [{request: status, field: /state, equals: running}]
+  # Patroni reports "unknown" when its own query fails, whether PostgreSQL has crashed or only rejects Patroni's login.
+  in-group: [{request: status, field: /state, equals: [running, unknown]}]
+  state-unknown: [{request: status, field: /state, equals: unknown}]
   # Only a running primary has this position, whether or not it holds the leader lock. The role outlasts PostgreSQL.
   leads:
     - &writable {request: status, field: /xlog/location, above: 0}
+    - &presumed-primary {request: status, query: "(state == 'unknown' && (role == 'primary' || role == 'master')) || null"}
     - {request: status, field: /role, equals: standby_leader}
   hears-leader:
     - *writable
+    - *presumed-primary
     - {request: status, field: /role, equals: standby_leader, zero-is-absent: true}
     # In failsafe mode the primary calls each replica instead of renewing its lock.
     - {request: status, field: /failsafe_mode_is_active, zero-is-absent: true}
@@ -61,7 +64,8 @@ signals:
     # Before 3.0.4 that field never exists, so its absence says nothing. The name was added in 3.2.0.
     - &not-streaming
       request: status
-      query: "(patroni.name || patroni.version == '3.0.4' || starts_with(patroni.version || '', '3.1.') || null) && `0`"
+      query: >-
+        ((state != 'unknown' && (patroni.name || patroni.version == '3.0.4' || starts_with(patroni.version || '', '3.1.'))) || null) && `0`
   term: [{request: status, field: /timeline}]
   commit-index:
     - {request: status, field: /xlog/location}
@@ -73,12 +77,11 @@ signals:
   unstored-entries: [{request: status, query: "xlog.received_location > xlog.replayed_location", by-one-member: true}]
   write-activity: [{request: status, field: /xlog/location, only-when-leading: true, by-one-member: true}]
   advertised-port: [{request: cluster, query: 'members[?name == "$status".patroni.name].port | [0]'}]
-  # On the primary, once its port is known.
-  writable: [{request: cluster, query: '"$status".xlog.location && members[?name == "$status".patroni.name].port', missing: 0}]
+  writable: &primary [*presumed-primary, {request: status, field: /xlog/location, above: 0, missing: 0}]
   replica: [{request: status, field: /role, equals: [replica, standby_leader]}]
   streaming: [*streaming, *not-streaming]
   holds-lock: [{request: lock, equals: 200}]
-  primary: [{request: status, field: /xlog/location, above: 0, missing: 0}]
+  primary: *primary
   standby-leader: [{request: status, field: /role, equals: standby_leader}]
   loop-stuck: [{request: liveness, equals: 503}]
   failsafe: [{request: status, field: /failsafe_mode_is_active, missing: 0}]
@@ -175,6 +178,18 @@ rules:
     for: 30s
     summary: "PostgreSQL is not running on {member}"
     description: Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup.
+  postgres-state-unknown:
+    value: state-unknown
+    above: 0
+    when: in-group
+    # Patroni notices a crash within loop_wait.
+    for: {warning: 15s, clear-after: 5s}
+    blind-spot: none
+    summary: "Patroni on {member} cannot query PostgreSQL"
+    description: PostgreSQL is running, but Patroni reports its state as unknown. A failover or switchover may not work.
+    remedy: >-
+      Read the Patroni log on {host}, which says why its query fails. Check `postgresql.authentication.superuser` in its configuration,
+      pg_hba.conf and the free connection slots. PostgreSQL is running, so do not restart it.
   primary-without-lock:
     concern: leader
     value: holds-lock

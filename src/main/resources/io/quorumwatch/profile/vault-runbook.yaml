@@ -39,6 +39,9 @@ causes:
 remedies:
   restart-warning: Have the unseal keys ready, unless the node has auto-unseal.
   credentials-rejected: *telemetry
+  leader-stuck: >-
+    Read the end of the log of {member}. A step-down or seal waits for every running request and blocks new ones, so repair any auth or
+    secrets backend that hangs, such as a directory or a database. Otherwise check its storage and audit devices. Do not restart the standbys.
   member-frozen:
     - &backend
       if: [detail.elected_externally=true]

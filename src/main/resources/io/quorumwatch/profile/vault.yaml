@@ -56,7 +56,9 @@ signals:
   # A standby that is cut off still reads the leader's address from its own storage.
   hears-leader:
     - {request: health, field: /ha_connection_healthy}
-    - {request: leader, field: /leader_address, how: present}
+    - {request: leader, field: /leader_address, how: present, zero-is-absent: true}
+    # A listener with redact_addresses empties that address, so an empty one says nothing about a standby.
+    - {request: leader, query: "is_self || ((!ha_enabled || null) && `0`)"}
   # A sealed node does not take part in Raft, and one that cannot read its storage shows nothing about its network.
   in-group: [{request: leader, query: "errors && `0`"}, {request: health, field: /sealed, equals: false}]
   initialized: [{request: health, field: /initialized}]

@@ -144,6 +144,7 @@ rules:
     remedy: >-
       Search the log of {member} for "Too many connections", which names the address. Fix that client if it leaks connections; if many
       clients share the address, raise `maxClientCnxns` in zoo.cfg. If the log says "Too many open files" instead, raise LimitNOFILE.
+    explains: [client-check-failing]
     blind-spot: /commands/monitor has this counter only with the default metrics provider.
   file-descriptors-low:
     value: {ratio: [open-fds, max-fds]}

@@ -287,7 +287,9 @@ class InteropProviderTest {
         watch.watchFor(60);
         watch.nodeA.syncedTo = Long.MAX_VALUE;
         watch.watchFor(60);
-        assertThat(watch.judge.fired()).containsExactly("chain-stalled");
+        assertThat(watch.judge.fired()).containsExactly("chain-stalled", "endpoint-inconsistent");
+        assertThat(watch.judge.firing()).containsExactly("endpoint-inconsistent");
+        watch.watchFor(100);
         assertThat(watch.judge.firing()).isEmpty();
     }
 

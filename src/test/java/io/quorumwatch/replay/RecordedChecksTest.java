@@ -6,12 +6,16 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Signals;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.CheckBlindSpots;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.CustomProfiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -72,6 +76,27 @@ class RecordedChecksTest {
     void aTimeoutWithoutAConnectionStaysOne() throws Exception {
         VirtualWatch watch = replay(PROFILE, "", List.of(), ScrapeFailure.TIMEOUT, MemberReading.NO_CONNECTION);
         assertThat(watch.clusterState().member("a").latest().reachesNobody()).isTrue();
+    }
+
+    @Test
+    void aCheckThatNeverRunsIsABlindSpot() {
+        ClusterConfig cluster = CustomProfiles.cluster(
+                "{extends: raft, checks: {write: {path: /kv, when: leads}}}",
+                "write-check: true, members: [{name: a, metrics: 'https://a.test'}]");
+        ClusterState state =
+                ClusterState.initial(Profiles.load().profile(cluster).plan(cluster));
+        for (Instant at : List.of(NOW, NOW.plusSeconds(31))) {
+            assertThat(CheckBlindSpots.of(state)).isEmpty();
+            state = state.with(MemberReading.failed("c", "a", "member", at, at, null, false));
+        }
+
+        assertThat(CheckBlindSpots.of(state))
+                .extracting(BlindSpot::reason)
+                .containsExactly("the write check has never run");
+        assertThat(CheckBlindSpots.of(
+                        state.with(state.reading().with(Signals.NONE, MemberStatus.NONE.withChecks(CHECKS)))))
+                .extracting(BlindSpot::reason)
+                .doesNotContain("the write check has never run");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.cli.agent.AgentRun;
@@ -11,7 +12,6 @@ import io.quorumwatch.config.Parameters;
 import io.quorumwatch.internal.Version;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
-import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.scrape.ClusterChecks;
 import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.Look;
@@ -31,13 +31,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Scrapes members once with the agent's own client. Blocks the calling thread. */
 final class OneShotScraper implements AutoCloseable {
@@ -48,6 +51,7 @@ final class OneShotScraper implements AutoCloseable {
     /** Starting is mostly class loading, which a busy host slows down without limit. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
+    private static final int NOT_FOUND = 404;
     private static final String LOOPBACK = "127.0.0.1";
 
     record Scrape(Look result, Duration took) {}
@@ -195,7 +199,7 @@ final class OneShotScraper implements AutoCloseable {
         }
         ClusterChecks checks = checks(cluster, reader);
         List<Future<ProbeResult>> probes = scrapes.stream()
-                .map(scrape -> checks.listMembers(scrape.member(), list))
+                .map(scrape -> probe(checks, scrape.member(), list))
                 .toList();
         List<Observation> observations = new ArrayList<>();
         for (int i = 0; i < scrapes.size(); i++) {
@@ -210,25 +214,34 @@ final class OneShotScraper implements AutoCloseable {
         return observations;
     }
 
-    /** Runs each client check that the configuration allows once, and warns of those that do not pass. */
-    List<ConfigWarning> check(ClusterConfig cluster, List<Observation> observed) {
+    /** Where the member list is not found, the agent relies on the other requests of the probe, so those are tested too. */
+    private static Future<ProbeResult> probe(ClusterChecks checks, MemberConfig member, ProbePlan.MemberList list) {
+        return checks.listMembers(member, list)
+                .compose(result ->
+                        result.responses().values().stream().anyMatch(response -> response.status() == NOT_FOUND)
+                                ? checks.probeOnce(member)
+                                : Future.succeededFuture(result));
+    }
+
+    /** Runs each client check that the configuration allows once. Returns the results by member, without the checks that did not apply. */
+    Map<String, List<ClientCheck>> check(ClusterConfig cluster, List<Observation> observed) {
         ClusterChecks checks = checks(cluster, Profiles.load().readerFor(cluster));
-        List<Future<List<ConfigWarning>>> results = new ArrayList<>();
+        Map<String, List<Future<@Nullable ClientCheck>>> running = new TreeMap<>();
         for (Observation each : observed) {
-            for (Checker checker : checks.of(each.member(), news -> {})) {
-                results.add(checker.once(each.reading())
-                        .map(check -> check == null || check.passed()
-                                ? List.of()
-                                : List.of(new ConfigWarning(
-                                        cluster.name() + "." + each.member().name(),
-                                        "check_" + check.outcome().word(),
-                                        "the " + check.kind().word() + " check "
-                                                + (check.failed() ? "failed: " : "is denied: ") + check.error()))));
-            }
+            running.put(
+                    each.member().name(),
+                    checks.of(each.member(), news -> {}).stream()
+                            .map(checker -> checker.once(each.reading()))
+                            .toList());
         }
-        return results.stream()
-                .flatMap(result -> AgentRun.await(result, START_TIMEOUT, OneShotScraper::cannotStart).stream())
-                .toList();
+        Map<String, List<ClientCheck>> results = new TreeMap<>();
+        running.forEach((member, futures) -> results.put(
+                member,
+                futures.stream()
+                        .map(future -> AgentRun.await(future, START_TIMEOUT, OneShotScraper::cannotStart))
+                        .filter(Objects::nonNull)
+                        .toList()));
+        return results;
     }
 
     private ClusterChecks checks(ClusterConfig cluster, LookReader reader) {

@@ -125,9 +125,9 @@ final class ScrapedLook {
         List<ConfigWarning> warnings = new ArrayList<>();
         succeeded.sort(Comparator.comparing(scrape -> scrape.member().name()));
         succeeded.forEach(scrape -> warnings.addAll(SetupAdvice.version(cluster, profile, scrape)));
-        List<ConfigWarning> failedChecks = scraper.check(cluster, observed);
-        passed &= failedChecks.isEmpty();
-        warnings.addAll(failedChecks);
+        CheckWarnings checks = new CheckWarnings(cluster, profile.catalogue(), scraper.check(cluster, observed));
+        passed &= checks.passed();
+        warnings.addAll(checks.warnings());
         warnings.addAll(MemberCoverage.warnings(cluster, profile, observed, failed));
         return warnings;
     }

@@ -60,7 +60,7 @@ final class SetupAdvice {
     }
 
     static boolean isNameMismatch(Look failed) {
-        return TlsFault.of(failed.failure(), failed.error()) == TlsFault.WRONG_NAME;
+        return failed.cause() != null && failed.cause().tls() == TlsFault.WRONG_NAME;
     }
 
     /** The error of a failed scrape, followed by the server's explanation if it gave one. */

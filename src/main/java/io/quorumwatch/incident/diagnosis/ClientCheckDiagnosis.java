@@ -20,6 +20,7 @@ import java.util.Set;
 final class ClientCheckDiagnosis implements Diagnosis {
 
     private static final String FAILING = "client-requests-failing";
+    private static final String STORAGE = "storage-failing";
     private static final String CLOSED = "monitoring-port-closed";
     private static final Set<String> NOT_RUNNING =
             Set.of(Cause.MEMBER_STOPPED, Cause.MEMBER_FROZEN, Cause.MEMBER_NEVER_JOINED, Cause.MEMBER_STARVED);
@@ -31,6 +32,15 @@ final class ClientCheckDiagnosis implements Diagnosis {
             if (isClosed(file, member)) {
                 List<Fact> proof = List.of(runs(member));
                 hypotheses.add(Hypothesis.proven(CLOSED, member.name(), proof, () -> Step.of(CLOSED, member)));
+            }
+            if (ProcessFacts.respondsWithServerError(member)
+                    && file.state().topology() == Topology.EXTERNAL
+                    && file.runbook().cause(STORAGE) != null) {
+                hypotheses.add(Hypothesis.likely(
+                        STORAGE,
+                        member.name(),
+                        List.of(ProcessFacts.answersUnusably(member)),
+                        () -> Step.of(STORAGE, member)));
             }
             // Without a leader, checks fail as a consequence.
             if (file.leaders().contains(member.name())
@@ -78,9 +88,7 @@ final class ClientCheckDiagnosis implements Diagnosis {
         // A runbook has these causes only if nothing else in its system gives the same result.
         String specific = check.fault() == Fault.NO_SPACE
                 ? "disk-full"
-                : CheckFailure.timedOut(check) && file.state().topology() == Topology.EXTERNAL
-                        ? "storage-failing"
-                        : FAILING;
+                : CheckFailure.timedOut(check) && file.state().topology() == Topology.EXTERNAL ? STORAGE : FAILING;
         String cause = file.runbook().cause(specific) == null ? FAILING : specific;
         return Hypothesis.likely(
                 cause,

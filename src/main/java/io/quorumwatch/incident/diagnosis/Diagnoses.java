@@ -19,10 +19,12 @@ public final class Diagnoses {
 
     private static final List<Diagnosis> GENERIC = List.of(
             new MaintenanceDiagnosis(),
+            new AgentDiagnosis(),
             new SetupDiagnosis(),
             new PodDiagnosis(),
             new AbsenceDiagnosis(),
             new StandstillDiagnosis(),
+            new StuckLeaderDiagnosis(),
             new RestartDiagnosis(),
             new GroupDiagnosis(),
             new MembershipDiagnosis(),

@@ -1,7 +1,8 @@
 package io.quorumwatch.incident.diagnosis;
 
-import io.quorumwatch.bus.MemberStatus.Connection;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -26,8 +27,11 @@ public final class ProcessFacts {
      * gone, as a container's is when it ends.
      */
     public static boolean isGone(CaseFile file, MemberCase member) {
+        // Only in a mesh do the peers' links not depend on the agent's own scrapes.
+        boolean mayBeProxy = respondsWithServerError(member) && file.state().topology() == Topology.MESH;
         return member.gone()
-                || (mayBeGone(member) && PeerFacts.lostTo(file, member).isTrue());
+                || ((mayBeGone(member) || mayBeProxy)
+                        && PeerFacts.lostTo(file, member).isTrue());
     }
 
     /** Whether it may have ended, as far as that shows without its peers. */
@@ -50,15 +54,10 @@ public final class ProcessFacts {
         return member.look().failure() == ScrapeFailure.DNS && member.page() != null;
     }
 
-    /** Why the latest TLS handshake failed, for a scrape or beside a kept-alive connection that still works; empty if none did. */
-    static String tlsError(MemberCase member) {
-        if (!member.answers()) {
-            return member.look().failure() == ScrapeFailure.TLS
-                    ? String.valueOf(member.look().failureText())
-                    : "";
-        }
-        Connection probe = member.history().observed().status().connection();
-        return probe != null && probe.failure() == ScrapeFailure.TLS ? ScrapeFailure.TLS.text(probe.error()) : "";
+    /** Whether its scrapes get status 500, from itself or from a proxy such as etcd's grpc-proxy. */
+    static boolean respondsWithServerError(MemberCase member) {
+        RequestFailure failure = member.look().cause();
+        return failure != null && failure.status() == 500;
     }
 
     static Fact answersUnusably(MemberCase member) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.TlsFault;
@@ -90,11 +91,11 @@ final class SetupDiagnosis implements Diagnosis {
             Step step = Step.of(Cause.CREDENTIALS_REJECTED, member).with("accepted_before", member.page() != null);
             return Optional.of(proven(Cause.CREDENTIALS_REJECTED, failure, step));
         }
-        String tls = ProcessFacts.tlsError(member);
-        TlsFault fault = TlsFault.of(ScrapeFailure.TLS, tls);
-        String step = fault == null ? null : TLS_STEPS.get(fault);
-        if (step != null) {
-            String evidence = "new connections to " + member.name() + " fail: " + tls;
+        RequestFailure tls = member.history().observed().connectionFailure();
+        String step = tls == null || tls.tls() == null || tls.kind().isLocal() ? null : TLS_STEPS.get(tls.tls());
+        if (tls != null && step != null) {
+            String evidence = "new connections to " + member.name() + " fail: "
+                    + tls.reason().text(tls.detail());
             return Optional.of(proven(step.split("\\.", 2)[0], evidence, Step.of(step, member)));
         }
         // A URL that has worked before is not mistyped.
@@ -137,8 +138,8 @@ final class SetupDiagnosis implements Diagnosis {
     }
 
     private static boolean hasStatus(MemberCase member, int status) {
-        return member.look().failure() == ScrapeFailure.BAD_STATUS
-                && String.valueOf(member.look().failureText()).contains("status " + status);
+        RequestFailure failure = member.look().cause();
+        return failure != null && failure.status() == status;
     }
 
     /** A member that has yet to join lacks the same metrics, as does a whole cluster that is waiting for its universe. */

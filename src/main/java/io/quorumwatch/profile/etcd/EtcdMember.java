@@ -46,6 +46,7 @@ final class EtcdMember {
     private @Nullable Boolean learner;
 
     private boolean gaugeShowedLearner;
+    private boolean healthHasPassed;
 
     EtcdMember(boolean probesEnabled) {
         this.probesEnabled = probesEnabled;
@@ -86,17 +87,35 @@ final class EtcdMember {
         }
         MemberStatus status = new MemberStatus(
                 reading.status().connection(),
-                isLearner ? null : report.healthy(),
+                (isLearner || healthIsMisconfigured()) ? null : report.healthy(),
                 report.clusterId(),
                 report.members(),
                 knownIds,
                 learner == null && !isLearner,
                 probeFoundAlarms || inferred.isEmpty() ? report.alarms() : inferred,
-                probesEnabled ? report.unavailable() : PROBES_DISABLED,
+                probeProblem(),
                 own,
                 certificates,
                 snapshotsTo(reading, page));
         return reading.with(signals.build(), status);
+    }
+
+    /** As with a client check, a failure before the first pass counts only if it is a timeout or etcd's own report. */
+    private boolean healthIsMisconfigured() {
+        return !healthHasPassed && report.foreignHealthError() != null;
+    }
+
+    /** The first sentence is the problem, and the rest is the fix. */
+    private @Nullable String probeProblem() {
+        if (!probesEnabled) {
+            return PROBES_DISABLED;
+        }
+        if (!healthIsMisconfigured()) {
+            return report.unavailable();
+        }
+        return "/health has never passed, so it is ignored and a stalled member may be missed. It responds with \""
+                + report.foreignHealthError() + "\", probably from a proxy. "
+                + Objects.requireNonNullElse(report.unavailable(), "Scrape etcd's own client URL instead.");
     }
 
     /** As of the latest successful scrape; 0 if unknown. */
@@ -129,6 +148,7 @@ final class EtcdMember {
         }
         probe = responses;
         report = latest == null ? ProbeReport.NONE : ProbeReport.of(latest);
+        healthHasPassed |= Objects.equals(report.healthy(), true);
         if (report.alarms() != null) {
             inference.reset();
         }

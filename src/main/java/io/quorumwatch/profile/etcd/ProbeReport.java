@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * What etcd's responses to one probe say. Null means unknown.
  *
  * @param unavailable why the member list cannot be read, unless the reason is a temporary outage
+ * @param foreignHealthError the reason of a failed /health, if it is not one that etcd itself gives
  */
 record ProbeReport(
         @Nullable Boolean healthy,
@@ -28,9 +29,10 @@ record ProbeReport(
         @Nullable Boolean learner,
         @Nullable List<Peer> members,
         @Nullable List<Alarm> alarms,
-        @Nullable String unavailable) {
+        @Nullable String unavailable,
+        @Nullable String foreignHealthError) {
 
-    static final ProbeReport NONE = new ProbeReport(null, null, null, null, null, null);
+    static final ProbeReport NONE = new ProbeReport(null, null, null, null, null, null, null);
 
     /** By etcd's names. */
     static final Map<String, AlarmType> ALARM_TYPES =
@@ -39,9 +41,13 @@ record ProbeReport(
     /** Matches {@code memberID:12 alarm:NOSPACE} in a status and {@code ALARM NOSPACE} in a health response. */
     private static final Pattern ALARM_TEXT = Pattern.compile("(?:memberID:(\\d+)\\s+)?(?:alarm:|ALARM )(\\w+)");
 
+    /** How the reasons of etcd's own /health start. Before 3.5 it gives none. */
+    private static final Pattern OWN_REASON = Pattern.compile("ALARM|RAFT NO LEADER|RANGE ERROR|QGET ERROR");
+
     private static final Pattern PEER_URL =
             Pattern.compile("https?://(?:\\w[\\w.-]{0,252}|\\[[0-9a-fA-F:.]{2,45}]):([1-9]\\d{0,4})");
     private static final int MAX_PORT = 65_535;
+    private static final int MAX_REASON = 200;
 
     static ProbeReport of(ProbeResult probe) {
         Response listResponse = probe.responses().get(EtcdApi.MEMBERS.name());
@@ -61,7 +67,17 @@ record ProbeReport(
                 learner,
                 members,
                 alarms(alarmList, status, health),
-                members != null || Boolean.TRUE.equals(learner) ? null : unavailable(probe, listResponse));
+                members != null || Boolean.TRUE.equals(learner) ? null : unavailable(probe, listResponse),
+                foreignHealthError(health));
+    }
+
+    private static @Nullable String foreignHealthError(JsonNode health) {
+        String reason = health.path("reason").asText();
+        return health.path("health").asBoolean(true)
+                        || reason.isEmpty()
+                        || OWN_REASON.matcher(reason).lookingAt()
+                ? null
+                : reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("[\\p{C}\\s]+", " ");
     }
 
     /** The gateway omits empty fields, so only the header distinguishes an empty result from another server's JSON. */

@@ -37,6 +37,7 @@ final class ChainFollower {
     final BlockTag safe = new BlockTag(Calls.SAFE);
     final BlockTag finalized = new BlockTag(Calls.FINALIZED);
     final MessageTable messages = new MessageTable();
+    final RecentHeads recentHeads = new RecentHeads();
 
     private final BlockScanner scanner = new BlockScanner(coverage, heads, history, this::found);
     private final BiConsumer<ChainFollower, Long> onReorg;
@@ -165,6 +166,7 @@ final class ChainFollower {
 
         latest = head;
         pollsSinceIdentified++;
+        recentHeads.accept(head, time);
         // A jump may mean that the address now leads to another chain.
         identified &= Math.abs(head.number() - heads.height()) <= MAX_JUMP;
         if (identified) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,9 +58,19 @@ final class ChainRegistry {
 
     /** The newest head that any node of the same chain has reported. */
     Block bestHead(ChainFollower node, Block own) {
+        return newest(node, own, ChainFollower::latest);
+    }
+
+    /** Like {@link #bestHead}, but includes the heads that the nodes returned before their latest response. */
+    Block bestRecentHead(ChainFollower node, Block own) {
+        return newest(
+                node, Objects.requireNonNullElse(node.recentHeads.newest(), own), other -> other.recentHeads.newest());
+    }
+
+    private Block newest(ChainFollower node, Block own, Function<ChainFollower, @Nullable Block> head) {
         return all().stream()
                 .filter(other -> other.isIdentified() && Objects.equals(other.chainId(), node.chainId()))
-                .flatMap(other -> Stream.ofNullable(other.latest()))
+                .flatMap(other -> Stream.ofNullable(head.apply(other)))
                 .reduce(own, (best, other) -> other.timestamp() > best.timestamp() ? other : best);
     }
 

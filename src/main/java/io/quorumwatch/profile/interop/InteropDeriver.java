@@ -189,7 +189,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
     private void addHeadSignals(Signals.Builder signals, ChainFollower node, Block head, Instant now) {
         firstHeadAt = Math.min(firstHeadAt, set.now());
         Block best = set.chains.bestHead(node, head);
-        double chainAge = age(best, now);
+        double chainAge = age(set.chains.bestRecentHead(node, head), now);
         // At the start, a member that has not named its chain yet may turn out to be a better node of this one.
         boolean undecided = chainAge > IDENTIFY_SECONDS
                 && set.now() - firstHeadAt < IDENTIFY_SECONDS
@@ -197,6 +197,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
         signals.set(Signal.COMMIT_INDEX, (double) head.number());
         signals.set(Signal.HEAD_AGE, age(head, now));
         signals.set(Signal.SYNC_GAP, (double) Math.max(0, best.number() - head.number()));
+        signals.set("head-regression", (double) node.recentHeads.regression());
         signals.set("chain-head-age", undecided ? Double.NaN : chainAge);
     }
 

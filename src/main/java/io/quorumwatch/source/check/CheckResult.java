@@ -3,6 +3,7 @@ package io.quorumwatch.source.check;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.client.Failure;
 import java.util.Objects;
@@ -28,11 +29,29 @@ record CheckResult(
     static final CheckResult TIMED_OUT =
             new CheckResult(Outcome.TIMED_OUT, "no response within " + Checker.TIMEOUT.toSeconds() + " s");
     static final CheckResult FILTERED = of(Fault.FILTERED, "connecting to the port timed out");
+    static final CheckResult UNRESOLVED =
+            of(RequestFailure.of(RequestFailure.Kind.DNS, "the name was not resolved in time"));
 
     static CheckResult of(Fault fault, String error) {
         return new CheckResult(fault.outcome(), error, fault);
     }
 
+    /** Whether a proxy responds with this status when it does not reach the server. */
+    static boolean isGatewayStatus(int status) {
+        return status == 502 || status == 503 || status == 504;
+    }
+
+    static CheckResult ofGateway(int status, String error) {
+        return of(RequestFailure.ofStatus(status).withDetail(error));
+    }
+
+    /** For a server that has begun to respond. Only a connection that it closes is its own failure. */
+    static CheckResult interrupted(Throwable thrown, String error) {
+        RequestFailure cause = Failure.classify(thrown);
+        return cause.reason() == ScrapeFailure.CLOSED ? failed(error) : of(cause);
+    }
+
+    /** An error that the server itself has sent, and that is not recognized. */
     static CheckResult failed(String error) {
         return new CheckResult(Outcome.FAILED, error);
     }
@@ -53,11 +72,10 @@ record CheckResult(
                 of(
                         Fault.UNREACHABLE,
                         Objects.requireNonNullElse(cause.detail(), "the connection was closed without a response"));
-            case DNS, UNREACHABLE, AGENT_DESCRIPTORS -> of(Fault.UNREACHABLE, text);
+            case DNS, UNREACHABLE, AGENT_DESCRIPTORS, STATUS, BAD_RESPONSE, UNCLASSIFIED -> of(Fault.UNREACHABLE, text);
             case TLS -> of(cause.tls() == TlsFault.EXPIRED ? Fault.CERTIFICATE_EXPIRED : Fault.TLS, text);
             case AGENT_CERTIFICATE -> of(Fault.TLS, text);
             case AGENT_FILE -> of(Fault.SETTINGS, text);
-            case STATUS, BAD_RESPONSE, UNCLASSIFIED -> failed(text);
         };
         return new CheckResult(result.outcome, result.error, result.fault, cause);
     }

@@ -13,16 +13,20 @@ import io.quorumwatch.client.ErrorBody;
 import io.quorumwatch.client.OwnCertificates;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions.WriteCheck;
+import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.Parameters;
+import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Repeats one check of one member, also while its scrapes fail. Used from one event loop only. */
@@ -33,6 +37,11 @@ public final class Checker {
 
     /** Servers log each denied request. After a pass, the delay doubles from {@link Runner#RETRY_DELAY} up to this. */
     private static final Duration DENIED_DELAY = Duration.ofSeconds(30);
+
+    /** A member that cannot query its own server sets this signal. Only a check then shows whether that server runs. */
+    private static final String STATE_UNKNOWN = "state-unknown";
+
+    private static final Pattern PORT_NUMBER = Pattern.compile("\\d{1,5}");
 
     /** What the checks of one cluster share. */
     public record Shared(
@@ -56,6 +65,10 @@ public final class Checker {
     private @Nullable List<Boolean> situation;
     private @Nullable ClientCheck latest;
     private boolean hasPassed;
+
+    /** Kept when its signal disappears, as Patroni's does without the DCS. 0 until it is known. */
+    private int port;
+
     private Duration deniedDelay = DENIED_DELAY;
 
     /** {@code onResult} is called after each run with whether the result is a failure or differs from the previous one. */
@@ -96,7 +109,8 @@ public final class Checker {
                 recorded.seconds(),
                 recorded.error(),
                 result.fault(),
-                cause);
+                cause,
+                recorded.clientCertificateExpiry());
     }
 
     public @Nullable ClientCheck latest() {
@@ -106,7 +120,8 @@ public final class Checker {
     /** Starts the check after the first scrape, and brings it forward when scrapes start or stop failing or its guard changes. */
     public void onReading(MemberReading reading) {
         signals = reading.seen() ? reading.signals() : signals;
-        List<Boolean> now = List.of(reading.seen(), applies());
+        updatePort();
+        List<Boolean> now = List.of(reading.seen(), applies(), signal(STATE_UNKNOWN) > 0);
         if (!now.equals(situation) || reading.restarted()) {
             situation = now;
             var unused = runner.runSoon();
@@ -116,6 +131,7 @@ public final class Checker {
     /** Runs the check once instead of repeatedly. May be called from any thread. The result is null if the check does not apply. */
     public Future<@Nullable ClientCheck> once(MemberReading reading) {
         signals = reading.signals();
+        updatePort();
         return Runner.once(shared.vertx(), shared.runs(), this::run);
     }
 
@@ -129,18 +145,27 @@ public final class Checker {
     }
 
     private boolean applies() {
-        return spec.when() == null || signal(spec.when()) > 0;
+        // PostgreSQL cannot share the port that is scraped.
+        boolean lacksPort = port == 0
+                && spec.protocol() == Protocol.POSTGRES
+                && !spec.ports().isEmpty();
+        return !lacksPort && (spec.when() == null || signal(spec.when()) > 0);
     }
 
     private Future<@Nullable ClientCheck> run(Runner.Run run) {
-        Endpoint target = endpoint.with(port(), write == null ? endpoint.access() : write.over(endpoint.access()));
+        Endpoint target = endpoint.with(
+                port == 0 ? endpoint.port() : port, write == null ? endpoint.access() : write.over(endpoint.access()));
         if (!applies()
                 || (spec.needsCredentials() && write == null && !target.access().hasCredentials())) {
             return Future.succeededFuture();
         }
         boolean hasOwnCredentials = write != null && write.access().basicUser() != null;
+        Future<?> resolved = resolve(target);
         return run.limit(() -> check.run(new CheckRun(shared, spec.kind(), member, target, hasOwnCredentials, run)))
                 .otherwise(CheckResult::of)
+                .map(result -> result.outcome() == Outcome.TIMED_OUT && !resolved.succeeded()
+                        ? CheckResult.UNRESOLVED
+                        : result)
                 .compose(result -> explain(result, target))
                 .map(result -> result.outcome() == null
                         ? null
@@ -151,7 +176,17 @@ public final class Checker {
                                 run.seconds(),
                                 error(result),
                                 result.fault(),
-                                result.cause()));
+                                result.cause()))
+                .compose(result -> result == null
+                        ? Future.succeededFuture()
+                        : certificateExpiry(target).map(result::withClientCertificateExpiry));
+    }
+
+    /** Runs beside the check, whose client does not show whether it timed out on the server or on the resolver. */
+    private Future<?> resolve(Endpoint target) {
+        return target.access().client().proxy() == null
+                ? VertxInternals.resolve(shared.vertx(), target.host())
+                : Future.succeededFuture();
     }
 
     private Future<CheckResult> explain(CheckResult result, Endpoint target) {
@@ -167,15 +202,27 @@ public final class Checker {
                 .map(explained -> explained.equals(cause) ? result : CheckResult.of(explained));
     }
 
-    private int port() {
-        return spec.ports().stream()
-                .mapToLong(name -> name.matches("\\d{1,5}")
-                        ? Long.parseLong(name)
-                        : shared.cluster().parameters().number(name, (long) signal(name)))
-                .filter(number -> number > 0 && number <= 0xffff)
-                .mapToInt(Math::toIntExact)
-                .findFirst()
-                .orElse(endpoint.port());
+    /** Probes report the certificate that scrapes use. The future never fails. */
+    private Future<@Nullable Instant> certificateExpiry(Endpoint target) {
+        Access.Identity identity = target.access().identity();
+        boolean onlyForCheck = endpoint.tls()
+                ? !Objects.equals(identity, endpoint.access().identity())
+                : spec.protocol() != Protocol.HTTP;
+        return identity != null && onlyForCheck
+                ? CertificateFiles.expiry(shared.files().files(), identity.certificateFile())
+                : Future.succeededFuture();
+    }
+
+    private void updatePort() {
+        for (String name : spec.ports()) {
+            long number = PORT_NUMBER.matcher(name).matches()
+                    ? Long.parseLong(name)
+                    : shared.cluster().parameters().number(name, (long) signal(name));
+            if (number > 0 && number <= 0xffff) {
+                port = (int) number;
+                return;
+            }
+        }
     }
 
     private @Nullable String error(CheckResult result) {

@@ -93,7 +93,10 @@ final class GrpcCheck implements Check {
         MultiMap fields = response.trailers().contains("grpc-status") ? response.trailers() : response.headers();
         String status = fields.get("grpc-status");
         if (status == null) {
-            return CheckResult.of(Fault.SETTINGS, "HTTP status " + response.statusCode() + " without a gRPC status");
+            String error = "HTTP status " + response.statusCode() + " without a gRPC status";
+            return CheckResult.isGatewayStatus(response.statusCode())
+                    ? CheckResult.ofGateway(response.statusCode(), error)
+                    : CheckResult.of(Fault.SETTINGS, error);
         }
         String message = Objects.requireNonNullElse(fields.get("grpc-message"), "");
         String text = to.scrub("gRPC status " + status + ": " + message, sent);

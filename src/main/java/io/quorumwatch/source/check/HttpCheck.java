@@ -3,7 +3,6 @@ package io.quorumwatch.source.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumwatch.bus.ClientCheck.Fault;
-import io.quorumwatch.client.AccessUnreadable;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.ErrorBody;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
@@ -47,8 +46,8 @@ final class HttpCheck implements Check {
                 other -> endpoint.requestTarget(endpoint.path().replace(path, other)));
         return exchange.send(HttpMethod.valueOf(http.method()), path, body)
                 .map(response -> result(response, describe(response, exchange)))
-                .otherwise(thrown -> exchange.responded() && !(thrown instanceof AccessUnreadable)
-                        ? CheckResult.failed("the response is incomplete")
+                .otherwise(thrown -> exchange.responded()
+                        ? CheckResult.interrupted(thrown, "the response is incomplete")
                         : CheckResult.of(thrown));
     }
 
@@ -57,6 +56,14 @@ final class HttpCheck implements Check {
         String explanation =
                 response.status() == 401 ? null : ErrorBody.explanation(UTF_8.encode(response.body()), exchange::scrub);
         return "status " + response.status() + (explanation == null ? "" : ": " + explanation);
+    }
+
+    /** An API's own errors are JSON or, if the profile lists any, among those. */
+    private boolean isFromGateway(Response response) {
+        String body = response.body().stripLeading();
+        return CheckResult.isGatewayStatus(response.status())
+                && !body.startsWith("{")
+                && (body.startsWith("<") || !http.failed().isEmpty());
     }
 
     private CheckResult result(Response response, String text) {
@@ -76,6 +83,9 @@ final class HttpCheck implements Check {
         }
         if (failed) {
             return CheckResult.of(Fault.UNAVAILABLE, text);
+        }
+        if (isFromGateway(response)) {
+            return CheckResult.ofGateway(response.status(), text);
         }
         return switch (response.status()) {
             case 401, 403, 407, 429 -> CheckResult.of(Fault.ACCESS, text);

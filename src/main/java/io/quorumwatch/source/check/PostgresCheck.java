@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
+import io.quorumwatch.client.Failure;
 import io.quorumwatch.client.Requests;
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.internal.PostgresTap;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -20,14 +22,12 @@ import io.vertx.pgclient.PgException;
 import io.vertx.pgclient.SslMode;
 import io.vertx.sqlclient.ClosedConnectionException;
 import io.vertx.sqlclient.Pool;
+import io.vertx.sqlclient.SqlConnection;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -49,23 +49,6 @@ final class PostgresCheck implements Check {
             INSERT INTO quorumwatch SELECT {row} + min(n), now() FROM generate_series(1, 5000) n
             ON CONFLICT (id) DO UPDATE SET at = excluded.at""";
 
-    /**
-     * The first pattern that matches the start of "SQLSTATE routine message" decides. The routine tells a limit of our role or database
-     * from that of the server. PgBouncer reports everything as 08P01.
-     */
-    private static final List<Map.Entry<String, Fault>> FAULTS = List.of(
-            Map.entry("28|42501 aclcheck|\\w+ (InitializeSessionUserId|CheckMyDatabase)", Fault.ACCESS),
-            Map.entry("53300|08P01.*max_client_conn", Fault.CONNECTION_LIMIT),
-            Map.entry("57P0[123]|54000|58030|42501.*Read-only file system", Fault.UNAVAILABLE),
-            Map.entry("53100", Fault.NO_SPACE),
-            Map.entry("25006", Fault.READ_ONLY),
-            Map.entry("55P03", Fault.LOCK),
-            Map.entry("08P01.*SSL required", Fault.TLS),
-            Map.entry("42501|08P01.*(authentication|no such user|rejected|not allowed|pg_hba)", Fault.ACCESS),
-            Map.entry("0A|22|23|3D|3F|42|53400|08P01.*(database|unsupported)", Fault.SETTINGS));
-
-    private static final Pattern ERROR = Pattern.compile("(?s)\0C(\\w{5})\0M([^\0]*)(?:.*?\0R(\\w+))?.*?\0\0");
-    private static final String QUERY_CANCELED = "57014";
     private static final int PROTOCOL_VERSION = 3 << 16;
     private static final int SSL_REQUEST = 80_877_103;
     private static final int MAX_BYTES = 16 * 1024;
@@ -83,6 +66,11 @@ final class PostgresCheck implements Check {
     public Future<CheckResult> run(CheckRun run) {
         if (run.kind() == Kind.WRITE && !run.hasOwnCredentials()) {
             return Future.succeededFuture(CheckResult.of(Fault.SETTINGS, "write-check has no basic-auth"));
+        }
+        if (mode(run).equals("verify-ca") && run.endpoint().access().caFile() == null) {
+            // It checks no name, so any publicly trusted certificate would get the password.
+            return Future.succeededFuture(
+                    CheckResult.of(Fault.SETTINGS, "postgres-sslmode verify-ca needs ca-file under tls"));
         }
         boolean tls = !mode(run).matches("disable|allow");
         return attempt(run, tls)
@@ -129,14 +117,6 @@ final class PostgresCheck implements Check {
         return Objects.requireNonNullElse(run.parameters().text("postgres-database"), "postgres");
     }
 
-    private static CheckResult classify(String state, @Nullable String routine, String message) {
-        return FAULTS.stream()
-                .filter(fault -> (state + " " + routine + " " + message).matches("(?s)(" + fault.getKey() + ").*"))
-                .findFirst()
-                .map(fault -> CheckResult.of(fault.getValue(), message))
-                .orElse(state.equals(QUERY_CANCELED) ? CheckResult.TIMED_OUT : CheckResult.failed(message));
-    }
-
     private Future<CheckResult> login(CheckRun run, ConnectOptions to, @Nullable ClientSSLOptions ssl) {
         byte[] login = ("user\0quorumwatch\0database\0" + database(run) + "\0\0").getBytes(UTF_8);
         Buffer startup = Buffer.buffer()
@@ -179,10 +159,9 @@ final class PostgresCheck implements Check {
     /** A request for a password passes. Without one, the server may still refuse the session before it is ready for a query. */
     private void read(Buffer received, Promise<CheckResult> result) {
         String text = received.toString(UTF_8);
-        Matcher error = ERROR.matcher(text);
+        CheckResult refusal = PostgresErrors.find(text);
         admitted |= text.startsWith("R\0");
-        if (error.find()) {
-            CheckResult refusal = classify(error.group(1), error.group(3), error.group(2));
+        if (refusal != null) {
             boolean lockedOut = admitted && text.startsWith("E") && refusal.fault() == Fault.ACCESS;
             boolean expected = refusal.fault() == Fault.ACCESS || refusal.fault() == Fault.SETTINGS;
             result.tryComplete(expected && !lockedOut ? CheckResult.PASSED : refusal);
@@ -194,6 +173,20 @@ final class PostgresCheck implements Check {
                 || (text.startsWith("R") && received.length() >= 9 && received.getInt(5) != 0)) {
             result.tryComplete(CheckResult.PASSED);
         }
+    }
+
+    /** A fatal error, as PgBouncer sends without a server, reaches the caller only as a closed connection. */
+    private Future<CheckResult> commit(SqlConnection connection) {
+        Buffer received = PostgresTap.attach(connection, MAX_BYTES);
+        return connection
+                .query(WRITE.replace("{row}", "" + row))
+                .execute()
+                .map(CheckResult.PASSED)
+                .recover(thrown -> {
+                    CheckResult lastError =
+                            thrown instanceof PgException ? null : PostgresErrors.find(received.toString(UTF_8));
+                    return lastError == null ? Future.failedFuture(thrown) : Future.succeededFuture(lastError);
+                });
     }
 
     private Future<CheckResult> write(CheckRun run, ConnectOptions to, @Nullable ClientSSLOptions ssl) {
@@ -219,20 +212,21 @@ final class PostgresCheck implements Check {
                     .using(run.vertx())
                     .build();
             // A pool that is closed during a hung query never finishes closing. The idle timeout ends such a query.
-            return pool.query(WRITE.replace("{row}", "" + row))
-                    .execute()
+            return pool.withConnection(this::commit)
                     .andThen(ended -> {
                         var unused = pool.close();
                     })
-                    .map(CheckResult.PASSED)
                     .recover(thrown -> {
                         if (thrown instanceof PgException error) {
-                            return Future.succeededFuture(
-                                    classify(error.getSqlState(), error.getRoutine(), error.getErrorMessage()));
+                            return Future.succeededFuture(PostgresErrors.classify(
+                                    error.getSqlState(), error.getRoutine(), error.getErrorMessage()));
                         }
                         if (thrown instanceof IOException || thrown instanceof ClosedConnectionException) {
                             return Future.failedFuture(
                                     thrown instanceof IOException ? thrown : new ClosedChannelException());
+                        }
+                        if (Failure.classify(thrown).kind().isLocal()) {
+                            return Future.failedFuture(thrown);
                         }
                         CheckResult unexplained = CheckResult.of(
                                 ssl == null ? Fault.SETTINGS : Fault.TLS, String.valueOf(thrown.getMessage()));

@@ -2,7 +2,6 @@ package io.quorumwatch.source.check;
 
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
-import io.quorumwatch.client.AccessUnreadable;
 import io.quorumwatch.client.Requests;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -57,9 +56,7 @@ final class ZooKeeperCheck implements Check {
                 .compose(session -> (run.kind() == Kind.WRITE ? write(run, connection) : connection.call(1, SYNC, "/"))
                         .compose(code ->
                                 connection.call(2, CLOSE).transform(closed -> Future.succeededFuture(result(code))))
-                        .otherwise(thrown -> thrown instanceof AccessUnreadable
-                                ? CheckResult.of(thrown)
-                                : CheckResult.failed("the server closed the session")))
+                        .otherwise(thrown -> CheckResult.interrupted(thrown, "the server closed the session")))
                 .recover(thrown -> thrown instanceof ProtocolException
                         ? Future.succeededFuture(CheckResult.of(
                                 Fault.SETTINGS,

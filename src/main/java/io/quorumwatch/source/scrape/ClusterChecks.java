@@ -68,6 +68,12 @@ public final class ClusterChecks {
         return Runner.once(vertx, runs.withTimeout(LIST_TIMEOUT), probe::run);
     }
 
+    /** Sends all requests of the profile's probe, once. */
+    public Future<ProbeResult> probeOnce(MemberConfig member) {
+        return Runner.once(
+                vertx, runs, new Probe(connector(), Endpoint.of(member), reader.probes(), HttpMethod.HEAD)::run);
+    }
+
     /** The checks that the profile declares and the configuration allows. Each starts with its first reading. */
     public List<Checker> of(MemberConfig member, Consumer<Boolean> onResult) {
         Endpoint target = Endpoint.of(member);

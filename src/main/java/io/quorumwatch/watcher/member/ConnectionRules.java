@@ -5,8 +5,9 @@ import static io.quorumwatch.catalogue.Condition.CONNECTIONS_FAILING;
 
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Connection;
-import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.TlsFault;
@@ -36,13 +37,13 @@ final class ConnectionRules {
             assessConnections(reading, findings);
         }
         // A rejected certificate leaves no date. Otherwise the last known one counts, also while scrapes fail.
-        String rejection = member.observed().certificateError();
-        if (rejection != null && rejection.contains("expired")) {
+        RequestFailure rejection = member.observed().scrapeFailure();
+        if (rejection != null && rejection.tls() == TlsFault.EXPIRED) {
             findings.reportTrue(
                     CERTIFICATE_EXPIRING,
                     member.name(),
                     now,
-                    () -> evidence(null, now).with("error", rejection).get());
+                    () -> evidence(null, now).with("error", rejection.message()).get());
         } else if (reading == null) {
             findings.reportUnknown(CERTIFICATE_EXPIRING, member.name(), member.whyUnseen(), Map::of);
         } else {
@@ -52,33 +53,33 @@ final class ConnectionRules {
 
     private static void assessConnections(MemberReading reading, Findings findings) {
         Connection connection = reading.status().connection();
-        ScrapeFailure failure = connection == null ? null : connection.failure();
+        RequestFailure failure = connection == null ? null : connection.cause();
         double headroom = reading.signals().get(Signal.CONNECTION_HEADROOM);
         boolean failing = failure != null || headroom <= 0;
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
-                .with("failure", failure == null ? null : failure.word())
-                .with("error", connection == null ? null : connection.error())
+                .with("failure", failure == null ? null : failure.reason().word())
+                .with("error", failure == null ? null : failure.message())
                 .with("accepting", (connection != null && !failing) ? true : null)
-                .with("unanswered", (connection != null && isUnanswered(connection, reading)) ? true : null)
+                .with("unanswered", (failure != null && isUnanswered(failure)) ? true : null)
                 .number("connection_headroom", headroom)
                 .get();
-        findings.reportSeen(failing, CONNECTIONS_FAILING, reading.member(), reading.answeredAt(), evidence);
+        if (failure != null && failure.kind().isLocal() && !(headroom <= 0)) {
+            findings.reportTrue(
+                    CONNECTIONS_FAILING, reading.member(), reading.answeredAt(), Severity.WARNING, evidence);
+        } else {
+            findings.reportSeen(failing, CONNECTIONS_FAILING, reading.member(), reading.answeredAt(), evidence);
+        }
     }
 
     /** The kernel queues connections that a process cannot accept, so they hang. A rejected certificate or client fails at once. */
-    private static boolean isUnanswered(Connection connection, MemberReading reading) {
-        return connection.failure() == ScrapeFailure.TIMEOUT
-                || (connection.failure() == ScrapeFailure.TLS
-                        && TlsFault.of(connection.failure(), connection.error()) == null
-                        && reading.status().checks().stream()
-                                .anyMatch(check -> check.outcome() == ClientCheck.Outcome.TIMED_OUT));
+    private static boolean isUnanswered(RequestFailure failure) {
+        return failure.kind() == RequestFailure.Kind.TIMEOUT || failure.kind() == RequestFailure.Kind.CONNECT_TIMEOUT;
     }
 
     /** The member's certificate comes first, because its expiry stops clients. The agent's own only stops monitoring, and only warns. */
     private static void assessCertificate(Instant now, WatchPlan plan, MemberReading reading, Findings findings) {
         Instant expiry = reading.status().certificateExpiry();
-        Connection connection = reading.status().connection();
-        Instant own = connection == null ? null : connection.clientCertificateExpiry();
+        Instant own = ownExpiry(reading.status());
         double warningHours = plan.limit(Limit.CERTIFICATE_WARNING_HOURS);
         if (hoursUntil(expiry, now) < plan.limit(Limit.CERTIFICATE_PAGE_HOURS)) {
             findings.reportTrue(
@@ -106,6 +107,19 @@ final class ConnectionRules {
                     reading.member(),
                     () -> evidence(expiry, now).get());
         }
+    }
+
+    /** A check may use a certificate that scrapes do not. */
+    private static @Nullable Instant ownExpiry(MemberStatus status) {
+        Instant earliest =
+                status.connection() == null ? null : status.connection().clientCertificateExpiry();
+        for (ClientCheck check : status.checks()) {
+            Instant expiry = check.clientCertificateExpiry();
+            if (expiry != null && (earliest == null || expiry.isBefore(earliest))) {
+                earliest = expiry;
+            }
+        }
+        return earliest;
     }
 
     private static double hoursUntil(@Nullable Instant expiry, Instant now) {

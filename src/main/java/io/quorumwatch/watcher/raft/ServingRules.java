@@ -173,7 +173,8 @@ final class ServingRules implements RaftRules.Part {
     /** Explains a missing proof of service by the members that fail, unless {@code leader-absent} or their own conditions do. */
     private static void assessCluster(Instant now, ClusterView view, Findings findings) {
         Service service = view.state().service(now);
-        boolean leaderless = service.reason() == Service.Reason.NO_LEADER || view.singleLeader(now) == null;
+        boolean leaderless = service.reason() == Service.Reason.NO_LEADER
+                || (view.singleLeader(now) == null && !view.state().failsUnderUnseenLeader(now));
         boolean mostUnwatched = view.unnamed() >= view.state().membership().majority();
         if (!service.serves() && leaderless && !mostUnwatched && !namesFormerLeaders(now, view)) {
             findings.reportUnknown(NO_SERVING_MEMBER, null, Followers.noLeader(now, view), Map::of);

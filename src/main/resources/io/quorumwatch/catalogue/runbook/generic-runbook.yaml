@@ -12,6 +12,35 @@ symptoms:
 
 # Equally well supported causes rank in this order.
 causes:
+  agent-certificate-invalid:
+    summary: The agent's own client certificate has expired, or is not valid yet.
+    explains: [member-down, watcher-blind, connections-failing, client-check-failing, certificate-expiring]
+    remedy: >-
+      Renew the agent's client certificate (`cert-file` under `tls` or `write-check` of {cluster}): {detail.error}. No restart is needed.
+      Other clients are affected only if they share it.
+  agent-file-unusable:
+    summary: The agent cannot use one of its key, certificate, token or password files.
+    explains: &agent [member-down, watcher-blind, connections-failing, client-check-failing]
+    remedy: >-
+      Restore the file on the agent's host: {detail.error}. No restart is needed. Test it with `quorumwatch check --live FILE`.
+  agent-descriptors-exhausted:
+    summary: The agent has run out of file descriptors, so it cannot open connections.
+    explains: *agent
+    remedy: >-
+      Raise the agent's own file descriptor limit: with `prlimit` for the running process, and with LimitNOFILE for its next start.
+      `ls -l /proc/PID/fd` on the agent's host shows what uses them.
+  agent-dns-failing:
+    summary: The agent cannot resolve the members' host names.
+    explains: *agent
+    remedy: >-
+      Check DNS on the agent's host with `getent hosts {host}` and /etc/resolv.conf. Clients that use the same resolver may be affected too.
+      If other names resolve, check that {member} is running: a container's name ends with it.
+  proxy-failing:
+    summary: A proxy between the agent and the members does not pass its requests on.
+    explains: *agent
+    remedy: >-
+      Check the proxy in `proxy-url` of {cluster}, or the one in front of {member}: "{detail.error}". Clients that use it may be affected too.
+      If the proxy works, check that it reaches {member}.
   watcher-cut-off:
     summary: The agent cannot reach the members, but they may still reach each other.
     explains: [watcher-blind, watcher-paused, member-down, leadership, progress]
@@ -126,6 +155,12 @@ causes:
           {member} was the {term:leader} and may still accept writes. Keep clients away from it, or power off {host}, until it has rejoined
           as a {term:follower}.
       - "{process-state}. If it does not resume, {restart}."
+  leader-stuck:
+    summary: The {term:leader} answers no requests, but its {term:followers} still hear it, so they elect no other.
+    explains: [member-down, connections-failing, client-check-failing, proposals-failing, progress]
+    remedy: >-
+      Read the end of the log of {member} to see what its requests wait for. Then check its disk and memory on {host} (`iostat -x 1 5`,
+      `vmstat 1`). Do not restart its {term:followers}.
   member-never-joined:
     summary: A configured member has never been seen in the {term:cluster}.
     explains: [member-down, member-booting, connectivity, leadership, progress, rounds]
@@ -382,7 +417,8 @@ remedies:
         from the agent's host and from another.
     - >-
       The {detail.check} check through {member} used to pass, and now fails: "{detail.error}". Clients may be affected too, so test one.
-      Then check for expired credentials, and for recent changes to access rules and connection limits.
+      Then check for expired credentials (`bearer-token-file`, `basic-auth` or `tls`, also under `write-check`), and for
+      recent changes to access rules and connection limits.
   connections-failing:
     - if: [detail.accepting]
       step: New connections to {member} succeed again. Wait for the condition to clear.
@@ -391,9 +427,13 @@ remedies:
         New connections to {member} hang, as they do at its file descriptor limit. On {host}, compare `ls /proc/PID/fd | wc -l` with
         /proc/PID/limits. At the limit, close the clients that leak connections (`ss -tn`) or raise LimitNOFILE. Otherwise check the firewall.
     - if: [detail.failure=tls]
-      step: New TLS connections fail. {certificate}.
+      step: 'New TLS connections fail: "{detail.error}". Clients may be affected too. {certificate}.'
     - if: [detail.failure=dns]
       step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
+    - if: [detail.error]
+      step: >-
+        The agent's new connections to {member} fail: "{detail.error}". Clients may be affected too, so test one from another host. Then check
+        its open connections (`ss -s` on {host}), its limits per client and its file descriptor limit (LimitNOFILE).
     - Check the open connections (`ss -s`) and the file descriptor limit of {member} on {host}. Close idle connections or raise LimitNOFILE.
 
   # First steps of conditions that have several possible causes. The runbook page and Prometheus alerts show them, and an incident until its cause has settled.

@@ -5,6 +5,11 @@
 
 # The agent's view
 watcher-cut-off: the agent {cannot} reach the {term:members}
+agent-certificate-invalid: the agent's own certificate {is} not valid
+agent-file-unusable: the agent {cannot} use one of its credential files
+agent-descriptors-exhausted: the agent {is} out of file descriptors
+agent-dns-failing: the agent {cannot} resolve {subjects}
+proxy-failing: a proxy {is} failing the agent's requests
 no-members: the agent {cannot} find any {term:member}
 wrong-profile: the metrics of {subjects} {are} not those of the configured profile
 wrong-url: the URL that the agent has for {subjects} {is} wrong
@@ -25,6 +30,7 @@ planned-work: maintenance {is} in progress
 member-stopped: "{subjects} {has} stopped"
 member-frozen: "{subjects} {is} unresponsive"
 member-starved: "{subjects} {is} responding late or not at all"
+leader-stuck: "{subjects} {is} stuck as the {term:leader}"
 member-restarted: "{subjects} {has} restarted"
 member-never-joined: "{subjects} {has} failed to join"
 member-not-rejoined: "{subjects} restarted and {cannot} rejoin"
@@ -71,6 +77,7 @@ peer-certificate-invalid: the peer certificate of {subjects} {is} invalid
 
 # Patroni and Vault
 postgres-stopped: PostgreSQL {has} stopped on {subjects}
+postgres-state-unknown: Patroni {cannot} query PostgreSQL on {subjects}
 promotion-stuck: the promotion of {subjects} {is} stuck
 dcs-unreachable: "{subjects} {cannot} reach the DCS"
 dcs-unreachable.cluster: Patroni {cannot} reach its DCS
@@ -92,6 +99,7 @@ loading-stuck: "{subjects} {is} stuck loading"
 
 # zipnet, zksync and interop
 message-invalid: a chain {has} executed an invalid cross-chain message
+endpoint-inconsistent: "{subjects} {is} returning outdated blocks"
 attestation-expired: the ticket of {subjects} {has} expired
 aggregator-stopped: the aggregator {has} stopped
 aggregate-missing: no aggregate {is} reaching the committee

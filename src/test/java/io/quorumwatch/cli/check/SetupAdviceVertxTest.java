@@ -217,6 +217,47 @@ class SetupAdviceVertxTest {
         assertThat(member.requests()).noneMatch(request -> request.startsWith("PUT"));
     }
 
+    /** Patroni 3.1 does not report its own name, so its port cannot be looked up. */
+    @Test
+    void aCheckRunsWithAConfiguredPortAndIsReportedWithoutOne(Vertx vertx) throws IOException {
+        member.put("/health", 200, """
+                {"state": "running", "role": "master", "xlog": {"location": 5}, "timeline": 1, "patroni": {"version": "3.1.2"}}""");
+        int port = vertx.createNetServer()
+                .connectHandler(socket -> {
+                    var unused = socket.close();
+                })
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        String keys = "profile: patroni, write-check: {basic-auth: {username: u, password: p}}";
+
+        Ended withoutPort = checkBuiltIn(keys);
+        Ended withPort = checkBuiltIn(keys + ", parameters: {postgres-port: " + port + "}");
+
+        assertThat(withoutPort.code()).isOne();
+        assertThat(withoutPort.out())
+                .contains("the connect check did not run", "the write check did not run", "postgres-port");
+        assertThat(withPort.out())
+                .contains("the connect check is denied", "the write check is denied")
+                .doesNotContain("did not run");
+    }
+
+    @Test
+    void aHealthEndpointThatFailsBehindAProxyIsReported() throws IOException {
+        member.put("/metrics", 200, "etcd_server_has_leader 1\netcd_server_is_leader 1\n");
+        member.put("/health", 503, "{\"health\": \"false\", \"reason\": \"GET ERROR:context deadline exceeded\"}");
+
+        assertThat(checkBuiltIn("profile: etcd").out()).contains("/health has never passed", "GET ERROR");
+    }
+
+    private Ended checkBuiltIn(String keys) throws IOException {
+        Path config = Files.writeString(
+                directory.resolve("agent.yaml"),
+                "clusters: [{name: kv, %s, poll-every: 20s, members: [{name: a, metrics: '%s'}]}]"
+                        .formatted(keys, member.url()));
+        return CliHarness.ofProgram().run("check", "--live", "--config", config.toString());
+    }
+
     @Test
     void aTimeoutIsRetriedOnce(Vertx vertx) throws Exception {
         String profile = "signals: {s: [{metrics: [kv_up]}]}";

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.Checker;
@@ -13,13 +14,16 @@ import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.FakeNameServer;
 import io.quorumwatch.testing.MockApi;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.junit5.VertxExtension;
@@ -105,6 +109,9 @@ class ClientChecksVertxTest {
             method: GET          | 429 | slow down               | DENIED | ACCESS      | status 429: slow down
             method: GET          | 404 | no route                | DENIED | SETTINGS    | status 404: no route
             failed: [full]       | 429 | disk full               | FAILED | UNAVAILABLE | status 429: disk full
+            failed: [no leader]  | 503 | no healthy upstream     | DENIED | UNREACHABLE | status 503: no healthy upstream
+            method: GET          | 502 | <html>Bad Gateway       | DENIED | UNREACHABLE | status 502
+            failed: [no leader]  | 503 | {"error": "stopping"}   | FAILED | UNAVAILABLE | status 503: stopping
             denied: [500]        | 500 | no ACL                  | DENIED | ACCESS      | status 500: no ACL
             skipped: [learner]   | 503 | is a learner            |        |             |
             when: leads          | 200 | ok                      |        |             |
@@ -208,6 +215,25 @@ class ClientChecksVertxTest {
 
         assertThat(check.outcome()).isEqualTo(Outcome.TIMED_OUT);
         assertThat(check.seconds()).isGreaterThan(Checker.TIMEOUT.toSeconds() + 4.0);
+    }
+
+    @Test
+    void aSilentResolverIsNotTheServersTimeout() throws Exception {
+        FakeNameServer names = FakeNameServer.start(vertx);
+        names.isSilent(true);
+        vertx = Vertx.vertx(new VertxOptions()
+                .setAddressResolverOptions(new AddressResolverOptions()
+                        .addServer("127.0.0.1:" + names.port())
+                        .setQueryTimeout(60_000)));
+        try {
+            ClientCheck check =
+                    check("checks: {read: {protocol: zookeeper}}", "", "http://member.test:" + member.port());
+
+            assertThat(check.outcome()).isEqualTo(Outcome.DENIED);
+            assertThat(check.cause().kind()).isEqualTo(RequestFailure.Kind.DNS);
+        } finally {
+            vertx.close().await();
+        }
     }
 
     @Test

@@ -7,10 +7,12 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.testing.CustomProfiles;
+import io.quorumwatch.testing.OneCheck;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Future;
@@ -22,6 +24,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.junit5.VertxExtension;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -32,6 +35,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -121,6 +125,45 @@ class GrpcCheckVertxTest {
         assertThat(check.outcome()).isEqualTo(outcome);
         assertThat(check.fault()).isEqualTo(fault);
         assertThat(check.error()).isEqualTo("gRPC status " + status + ": " + message);
+    }
+
+    @Test
+    void theErrorOfAProxyIsNoOutage() throws Exception {
+        respond = response -> response.setStatusCode(503).end("no healthy upstream");
+
+        assertThat(check("connect", TLS).fault()).isEqualTo(Fault.UNREACHABLE);
+    }
+
+    @Test
+    void reportsTheExpiryOfACertificateThatScrapesDoNotUse() throws Exception {
+        assertThat(check("connect", TLS).clientCertificateExpiry()).isInTheFuture();
+    }
+
+    @Test
+    void theAgentsExpiredCertificateIsNamed() throws Exception {
+        ClientCheck check =
+                check("connect", TLS.replace("agent.pem", "expired.pem").replace("agent.key", "member.key"));
+
+        assertThat(check.outcome()).isEqualTo(Outcome.DENIED);
+        assertThat(check.cause().kind()).isEqualTo(RequestFailure.Kind.AGENT_CERTIFICATE);
+        assertThat(check.clientCertificateExpiry()).isInThePast();
+    }
+
+    @Test
+    void anEmptiedKeyIsNamed(@TempDir Path directory) throws Exception {
+        Path key = Files.copy(FILES.resolve("agent.key"), directory.resolve("agent.key"));
+        OneCheck read = new OneCheck(
+                vertx,
+                "checks: {read: {protocol: grpc, path: /a.B/C}}",
+                TLS.replace(FILES + "/agent.key", key.toString()) + ", members: [{name: a, metrics: 'https://127.0.0.1:"
+                        + port + "'}]");
+        assertThat(read.run()).matches(ClientCheck::passed);
+
+        Files.writeString(key, "");
+        ClientCheck check = read.run();
+
+        assertThat(check.fault()).isEqualTo(Fault.SETTINGS);
+        assertThat(check.error()).contains("key-file");
     }
 
     @Test

@@ -85,6 +85,8 @@ class PostgresCheckVertxTest {
         "write, 55000, CheckMyDatabase, not currently accepting connections, DENIED, ACCESS",
         "write, 53400, FileWrite, exceeds temp_file_limit, DENIED, SETTINGS",
         "write, 08P01, , pgbouncer cannot connect to server, FAILED,",
+        "write, 08P01, , client connections exceeded (max_user_client_connections), DENIED, ACCESS",
+        "write, 08P01, , no such database: shop, DENIED, SETTINGS",
         "write, XX001, ReadBuffer_common, invalid page, FAILED,"
     })
     void classifiesAnError(String kind, String state, String routine, String message, Outcome outcome, Fault fault)
@@ -116,6 +118,39 @@ class PostgresCheckVertxTest {
     void aWrongParameterIsRejectedAtStart(String parameter, String allowed) {
         assertThatThrownBy(() -> first("connect", "parameters: {" + parameter + "},"))
                 .hasMessageContaining(allowed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"connect failed", "the database system is in recovery mode"})
+    void anErrorJustBeforeTheServerClosesIsKept(String cached) throws Exception {
+        String message = "server login has been failing, cached error: " + cached + " (server_login_retry)";
+        String encoding = "client_encoding\0UTF8\0";
+        Buffer ready = authentication(0)
+                .appendString("S")
+                .appendInt(4 + encoding.length())
+                .appendString(encoding)
+                .appendString("Z")
+                .appendInt(5)
+                .appendString("I");
+        server = vertx.createNetServer()
+                .connectHandler(socket -> socket.handler(request -> {
+                    var unused = request.getByte(0) == 'Q' ? socket.end(error("08P01", message)) : socket.write(ready);
+                }))
+                .listen(0, "127.0.0.1")
+                .await();
+
+        ClientCheck check = first("write", LOGIN);
+
+        assertThat(check.fault()).isEqualTo(Fault.UNAVAILABLE);
+        assertThat(check.error()).isEqualTo(message);
+    }
+
+    @Test
+    void verifyCaDoesNotTrustEveryPublicAuthority() throws Exception {
+        assertThat(first("write", LOGIN + "parameters: {postgres-sslmode: verify-ca},")
+                        .error())
+                .contains("needs ca-file");
+        assertThat(received).isEmpty();
     }
 
     @Test

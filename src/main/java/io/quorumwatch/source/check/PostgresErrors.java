@@ -1,0 +1,85 @@
+package io.quorumwatch.source.check;
+
+import io.quorumwatch.bus.ClientCheck.Fault;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Classifies the errors of PostgreSQL and PgBouncer. */
+final class PostgresErrors {
+
+    /** The SQLSTATE, message and routine of an ErrorResponse. */
+    private static final Pattern ERROR = Pattern.compile("(?s)\0C(\\w{5})\0M([^\0]*)(?:.*?\0R(\\w+))?.*?\0\0");
+
+    private static final String QUERY_CANCELED = "57014";
+
+    /** PgBouncer reports everything with this SQLSTATE. */
+    private static final String PROTOCOL_VIOLATION = "08P01";
+
+    /** These routines enforce the limits of one role or database, with the SQLSTATE of the server's own limit. */
+    private static final Set<String> ROLE_ROUTINES = Set.of("InitializeSessionUserId", "CheckMyDatabase");
+
+    /** The first match decides. After a failed login of its own, PgBouncer repeats PostgreSQL's message inside its own. */
+    private static final List<Map.Entry<Pattern, Fault>> POOLER_MESSAGES = List.of(
+            Map.entry(Pattern.compile("max_client_conn"), Fault.CONNECTION_LIMIT),
+            Map.entry(Pattern.compile("SSL required"), Fault.TLS),
+            Map.entry(Pattern.compile("max_(user|db)_client_connections|too many connections for"), Fault.ACCESS),
+            Map.entry(
+                    Pattern.compile(
+                            "authentication|no such user|rejected|not allowed|not permitted|permission denied|pg_hba"),
+                    Fault.ACCESS),
+            Map.entry(Pattern.compile("the database system is|cached error: connect failed"), Fault.UNAVAILABLE),
+            Map.entry(Pattern.compile("database|does not exist|unsupported"), Fault.SETTINGS));
+
+    private PostgresErrors() {}
+
+    /** The first complete error in what a server has sent; null if there is none. */
+    static @Nullable CheckResult find(String received) {
+        Matcher error = ERROR.matcher(received);
+        return error.find() ? classify(error.group(1), error.group(3), error.group(2)) : null;
+    }
+
+    static CheckResult classify(String state, @Nullable String routine, String message) {
+        if (state.equals(QUERY_CANCELED)) {
+            return CheckResult.TIMED_OUT;
+        }
+        Fault fault = routine != null && ROLE_ROUTINES.contains(routine) ? Fault.ACCESS : fault(state, message);
+        return fault == null ? CheckResult.failed(message) : CheckResult.of(fault, message);
+    }
+
+    private static @Nullable Fault fault(String state, String message) {
+        return switch (state) {
+            case PROTOCOL_VIOLATION -> poolerFault(message);
+            case "53300" -> Fault.CONNECTION_LIMIT;
+            // A shutdown, a crash, a start, transaction id wraparound and an I/O error.
+            case "57P01", "57P02", "57P03", "54000", "58030" -> Fault.UNAVAILABLE;
+            case "42501" -> message.contains("Read-only file system") ? Fault.UNAVAILABLE : Fault.ACCESS;
+            case "53100" -> Fault.NO_SPACE;
+            case "25006" -> Fault.READ_ONLY;
+            case "55P03" -> Fault.LOCK;
+            // A configured limit, such as temp_file_limit.
+            case "53400" -> Fault.SETTINGS;
+            default -> classFault(state);
+        };
+    }
+
+    private static @Nullable Fault classFault(String state) {
+        return switch (state.substring(0, 2)) {
+            case "28" -> Fault.ACCESS;
+            // The statement does not fit the table, or the table, schema or database is missing.
+            case "0A", "22", "23", "3D", "3F", "42" -> Fault.SETTINGS;
+            default -> null;
+        };
+    }
+
+    private static @Nullable Fault poolerFault(String message) {
+        return POOLER_MESSAGES.stream()
+                .filter(entry -> entry.getKey().matcher(message).find())
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,39 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.RequestFailure;
+
+/**
+ * Lists the failures of the agent's requests that prove that a member fails its other clients too: its own error, a closed port, a timeout,
+ * and a certificate that every client rejects. Nothing else does, so a failure that nobody foresaw is a warning.
+ */
+final class OutageEvidence {
+
+    /** Gateways respond with 502 to 504 in a server's place. */
+    private static final int SERVER_ERROR = 500;
+
+    private OutageEvidence() {}
+
+    /** For a request that got no response. */
+    static boolean isProof(RequestFailure failure) {
+        return switch (failure.kind()) {
+            case REFUSED, CONNECT_TIMEOUT, TIMEOUT -> true;
+            case TLS -> failure.tls() != null && failure.tls().affectsEveryClient();
+            default -> false;
+        };
+    }
+
+    /** A check without a cause got the server's own response, which its protocol has classified. */
+    static boolean isProof(ClientCheck check) {
+        return check.failed() && (check.cause() == null || isProof(check.cause()));
+    }
+
+    /** Whether the member responds to both scrapes and client checks with an error of its own. */
+    static boolean respondsOnlyWithErrors(ObservedMember member) {
+        RequestFailure scrape = member.scrapeFailure();
+        return scrape != null
+                && scrape.status() == SERVER_ERROR
+                && member.checkFailures().stream()
+                        .anyMatch(failure -> failure.meaning() == CheckFailure.Meaning.OUTAGE && failure.isRepeated());
+    }
+}

@@ -1,0 +1,33 @@
+package io.quorumwatch.incident.diagnosis;
+
+import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
+
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.RequestFailure.Kind;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AgentDiagnosisTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "AGENT_CERTIFICATE, agent-certificate-invalid",
+        "AGENT_FILE, agent-file-unusable",
+        "AGENT_DESCRIPTORS, agent-descriptors-exhausted",
+        "DNS, agent-dns-failing"
+    })
+    void theAgentsOwnFaultExplainsItsFailedConnections(Kind kind, String cause) {
+        RequestFailure failure = RequestFailure.of(kind, "error");
+        MemberStatus status = MemberStatus.of(
+                new MemberStatus.Connection(Case.START, failure.reason(), failure.detail(), null, null, failure));
+
+        Case.of("vault", 3)
+                .status(status, "m2")
+                .passes(15)
+                .firesFor("m2", "connections-failing")
+                .firesFor("m2", "client-check-failing")
+                .ranking()
+                .begins(cause, VERY_LIKELY, "m2");
+    }
+}

@@ -1,0 +1,78 @@
+package io.quorumwatch.replay;
+
+import static io.quorumwatch.bus.HealthStatus.NOT_READY;
+import static io.quorumwatch.replay.Replayed.END;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Severity;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Recordings in which the agent's view misleads: healthy clusters that look down, and an outage that looks like a lost scrape. */
+@Tag("simulation")
+class OutageEvidenceRecordingsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "consul/connection-limit, 180, http_max_conns_per_client",
+        "netsy/agent-certificate-expires, 70, Connection was closed",
+        "patroni/superuser-password, 80, postgresql.authentication.superuser"
+    })
+    void aServingClusterGetsAWarningThatSaysWhatToCheck(String recording, int second, String advice) {
+        Replayed run = Replayed.of("findings/" + recording);
+
+        assertThat(run.healthBetween(5, END)).doesNotContain(NOT_READY);
+        assertThat(run.incidents()).filteredOn(incident -> !incident.resolved()).allSatisfy(incident -> {
+            assertThat(incident.severity().pages()).isFalse();
+            assertThat(incident.impact().service()).isNotEqualTo(Impact.Service.NOT_SERVING);
+            assertThat(incident.impact().members().values()).isSubsetOf("unknown");
+        });
+        assertThat(run.incidentAt(second).firstCause().next()).contains(advice);
+    }
+
+    @Test
+    void theImpactIsUnknownWhileNoServerAcceptsTheAgent() {
+        assertThat(Replayed.of("findings/consul/connection-limit")
+                        .incidentAt(180)
+                        .impact()
+                        .service())
+                .isEqualTo(Impact.Service.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd/health-behind-proxy", "vault/redacted-addresses"})
+    void aValueThatCannotBeReadRaisesNothing(String recording) {
+        Replayed run = Replayed.of("findings/" + recording);
+
+        assertThat(run.incidents()).isEmpty();
+        assertThat(run.healthBetween(5, END)).doesNotContain(NOT_READY);
+        assertThat(run.adviceAt(END, "m1").toString()).doesNotContain("Not serving clients");
+    }
+
+    /** Writes fail from second 22 to 95. */
+    @Test
+    void aHungStepDownPagesAndNamesTheLeader() {
+        Replayed run = Replayed.of("findings/vault/step-down-hangs");
+
+        assertThat(run.incidentAt(55).severity()).isEqualTo(Severity.PAGE);
+        assertThat(run.incidentAt(55).impact().service()).isEqualTo(Impact.Service.NOT_SERVING);
+        assertThat(run.incidentAt(65).firstCause().cause()).isEqualTo("leader-stuck");
+        assertThat(run.incidentAt(65).firstCause().next()).contains("vault-2", "step-down");
+    }
+
+    /** A forged message follows at second 309. */
+    @Test
+    void aLaggingBackendIsAWarningAboutItsEndpoint() {
+        Replayed run = Replayed.of("findings/interop/lagging-backend");
+
+        assertThat(run.healthBetween(5, 300)).doesNotContain(NOT_READY);
+        assertThat(run.fired()).doesNotContain("chain-stalled").contains("cross-safety-violated");
+        for (int second = 90; second <= 300; second += 10) {
+            assertThat(run.incidentAt(second).firstCause().cause()).isEqualTo("endpoint-inconsistent");
+            assertThat(run.incidentAt(second).severity()).isEqualTo(Severity.WARNING);
+        }
+    }
+}
