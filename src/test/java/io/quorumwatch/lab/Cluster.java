@@ -3,6 +3,7 @@ package io.quorumwatch.lab;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Undo;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -67,6 +68,21 @@ public interface Cluster extends AutoCloseable {
     /** Makes a secure cluster reject the agent, but not the lab's client. The default needs a server that requires client certificates. */
     default Undo revokeAgentCredentials() {
         return testbed().certificates().distrustAgent();
+    }
+
+    /** Prepares a token or password in this copy of the testbed's files. Returns what makes the cluster reject it; empty if there is none. */
+    default Optional<Runnable> revocableSecret(Path files) {
+        return Optional.empty();
+    }
+
+    /** What a notification should name when the agent is at its own connection limit; empty if the server has no such limit. */
+    default Optional<String> connectionLimitSetting() {
+        return Optional.empty();
+    }
+
+    /** Uses up that limit for the agent, but not for the lab's client. */
+    default Undo exhaustAgentConnections() {
+        throw new UnsupportedOperationException("the server has no limit per client");
     }
 
     /** Makes a secure cluster reject the agent's write check, but neither its scrapes nor the lab's client. */

@@ -64,6 +64,11 @@ final class Lab implements Callable<Integer> {
             description = "Run the scenarios that restart, replace, add and lose members (etcd, nomad)")
     private boolean membership;
 
+    @Option(
+            names = "--agent-faults",
+            description = "Run the faults that affect only the agent, against one healthy cluster")
+    private boolean agentFaults;
+
     @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
     private int parallel = 8;
 
@@ -118,6 +123,13 @@ final class Lab implements Callable<Integer> {
                 require(MembershipLab.SCENARIOS.containsAll(scenarios), "the scenarios are " + MembershipLab.SCENARIOS);
                 require(output != null && !Files.exists(output), "--membership needs a new directory in --to");
                 return MembershipLab.run(system, scenarios, output.toAbsolutePath()) ? 0 : 1;
+            } else if (agentFaults) {
+                List<String> chosen = kinds == null
+                        ? AgentFaults.KINDS
+                        : kinds.stream().distinct().toList();
+                require(AgentFaults.KINDS.containsAll(chosen), "the faults are " + AgentFaults.KINDS);
+                require(output != null && !Files.exists(output), "--agent-faults needs a new directory in --to");
+                return AgentLab.run(system, chosen, output.toAbsolutePath()) ? 0 : 1;
             } else if (directory == null) {
                 plans = plans(system);
             } else {

@@ -8,6 +8,7 @@ import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.IdleConnections;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 public final class Consul implements SystemUnderTest {
 
     private static final int HTTP_PORT = 8500;
+    private static final int MAX_CONNECTIONS_PER_CLIENT = 200;
     private static final int RPC_PORT = 8300;
     private static final int GOSSIP_PORT = 8301;
     private static final String OWN_CLUSTER = "own-cluster";
@@ -196,7 +198,7 @@ public final class Consul implements SystemUnderTest {
         @Override
         public void initialize() {
             allowWriteCheck(true);
-            issueToken();
+            saveToken(issueAgentToken());
             allowClient(true);
             require(
                     testbed.hosts().get(0),
@@ -226,27 +228,42 @@ public final class Consul implements SystemUnderTest {
             require(first, "PUT /v1/acl/policy" + id, JsonObject.of("Name", name, "Rules", rules));
         }
 
-        private void issueToken() {
+        @Override
+        public String issueAgentToken() {
             Host first = testbed.hosts().get(0);
             Http.Response token = require(
                     first,
                     "PUT /v1/acl/token",
                     JsonObject.of("Policies", List.of(JsonObject.of("Name", "quorumwatch"))));
-            saveToken(token.json().path("SecretID").asText());
+            return token.json().path("SecretID").asText();
         }
 
         @Override
         public Undo revokeAgentCredentials() {
+            revoke(savedToken());
+            return () -> saveToken(issueAgentToken());
+        }
+
+        @Override
+        public Optional<String> connectionLimitSetting() {
+            return Optional.of("http_max_conns_per_client");
+        }
+
+        @Override
+        public Undo exhaustAgentConnections() {
+            return IdleConnections.hold(testbed.hosts(), HTTP_PORT, MAX_CONNECTIONS_PER_CLIENT);
+        }
+
+        @Override
+        public void revoke(String token) {
             Host first = testbed.hosts().get(0);
             String accessor = Http.retry(
                             "the agent's token is found",
-                            () -> Http.send(
-                                    first, HTTP_PORT, "GET /v1/acl/token/self", "", "X-Consul-Token: " + savedToken()))
+                            () -> Http.send(first, HTTP_PORT, "GET /v1/acl/token/self", "", "X-Consul-Token: " + token))
                     .json()
                     .path("AccessorID")
                     .asText();
             require(first, "DELETE /v1/acl/token/" + accessor, new JsonObject());
-            return this::issueToken;
         }
 
         @Override

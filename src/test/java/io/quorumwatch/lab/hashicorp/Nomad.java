@@ -9,6 +9,7 @@ import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.IdleConnections;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 public final class Nomad implements SystemUnderTest {
 
     private static final int HTTP_PORT = 4646;
+    private static final int MAX_CONNECTIONS_PER_CLIENT = 100;
     private static final int RPC_PORT = 4647;
 
     private static final String MANAGEMENT_TOKEN = "00000000-0000-4000-8000-000000000001";
@@ -161,6 +163,11 @@ public final class Nomad implements SystemUnderTest {
             require(testbed.hosts().get(0), "POST /v1/acl/policy/" + name, JsonObject.of("Name", name, "Rules", rules));
         }
 
+        @Override
+        public String issueAgentToken() {
+            return issueToken("quorumwatch");
+        }
+
         private String issueToken(String policy) {
             JsonObject request = JsonObject.of("Type", "client", "Policies", List.of(policy));
             return require(testbed.hosts().get(0), "POST /v1/acl/token", request)
@@ -171,16 +178,30 @@ public final class Nomad implements SystemUnderTest {
 
         @Override
         public Undo revokeAgentCredentials() {
+            revoke(savedToken());
+            return () -> saveToken(issueAgentToken());
+        }
+
+        @Override
+        public Optional<String> connectionLimitSetting() {
+            return Optional.of("http_max_conns_per_client");
+        }
+
+        @Override
+        public Undo exhaustAgentConnections() {
+            return IdleConnections.hold(testbed.hosts(), HTTP_PORT, MAX_CONNECTIONS_PER_CLIENT);
+        }
+
+        @Override
+        public void revoke(String token) {
             Host first = testbed.hosts().get(0);
             String accessor = Http.retry(
                             "the agent's token is found",
-                            () -> Http.send(
-                                    first, HTTP_PORT, "GET /v1/acl/token/self", "", "X-Nomad-Token: " + savedToken()))
+                            () -> Http.send(first, HTTP_PORT, "GET /v1/acl/token/self", "", "X-Nomad-Token: " + token))
                     .json()
                     .path("AccessorID")
                     .asText();
             require(first, "DELETE /v1/acl/token/" + accessor, new JsonObject());
-            return () -> saveToken(issueToken("quorumwatch"));
         }
 
         /** Nomad skips the Raft log if a variable keeps its value. */

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What the three systems share: a token file for the agent, and mutual TLS in a secure testbed. */
 interface Secured extends Cluster {
@@ -47,6 +48,18 @@ interface Secured extends Cluster {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns a new token with the agent's policy. */
+    String issueAgentToken();
+
+    void revoke(String token);
+
+    @Override
+    default Optional<Runnable> revocableSecret(Path files) {
+        String token = issueAgentToken();
+        Commands.run("printf %s >%s", token, files.resolve(tokenFile().getFileName()));
+        return Optional.of(() -> revoke(token));
     }
 
     /** Replaces the rules of the agent's policy with those of the manual, with or without the one for the write check. */

@@ -167,6 +167,19 @@ final class VaultNodes implements Secured {
                 JsonObject.of("policy", rules).encode());
     }
 
+    @Override
+    public String issueAgentToken() {
+        return issueToken("quorumwatch");
+    }
+
+    @Override
+    public void revoke(String revoked) {
+        require(
+                testbed.hosts().get(0),
+                "POST /v1/auth/token/revoke",
+                JsonObject.of("token", revoked).encode());
+    }
+
     private String issueToken(String policy) {
         String request = JsonObject.of("policies", List.of(policy), "no_default_policy", true)
                 .encode();

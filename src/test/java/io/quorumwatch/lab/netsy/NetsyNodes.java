@@ -66,11 +66,13 @@ final class NetsyNodes implements Cluster {
         this.testbed = testbed;
         this.synchronous = synchronous;
         Commands.run(
-                "cd %s; openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=lab -keyout ca.key -out ca.crt",
+                "cd %s; openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=lab -days 365 -keyout ca.key -out ca.crt",
                 testbed.files());
         issue("client", "URI:netsy://lab/client/lab");
         for (Host host : testbed.hosts()) {
-            issue(host.name(), "URI:netsy://lab/peer/" + host.name() + ",IP:" + host.address());
+            issue(
+                    host.name(),
+                    "URI:netsy://lab/peer/" + host.name() + ",IP:" + host.address() + ",DNS:" + host.dnsName());
             host.write("netsy.json", CONFIG);
         }
         storageHost = testbed.addService();
@@ -90,7 +92,7 @@ final class NetsyNodes implements Cluster {
                 cd %1$s
                 printf 'subjectAltName=%3$s\\nextendedKeyUsage=serverAuth,clientAuth\\n' >%2$s.ext
                 openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=%2$s -keyout %2$s.key -out %2$s.csr
-                openssl x509 -req -in %2$s.csr -CA ca.crt -CAkey ca.key -CAcreateserial -extfile %2$s.ext -out %2$s.crt
+                openssl x509 -req -in %2$s.csr -CA ca.crt -CAkey ca.key -CAcreateserial -days 365 -extfile %2$s.ext -out %2$s.crt
                 """, testbed.files(), name, names);
     }
 

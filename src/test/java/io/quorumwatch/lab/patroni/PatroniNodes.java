@@ -180,6 +180,23 @@ final class PatroniNodes implements Cluster {
         return () -> Commands.run("printf lab >%s/password", testbed.files());
     }
 
+    @Override
+    public Optional<Runnable> revocableSecret(Path files) {
+        return Optional.of(() -> Commands.run("printf outdated >%s/password", files));
+    }
+
+    @Override
+    public Optional<String> connectionLimitSetting() {
+        return Optional.of("too many connections for role");
+    }
+
+    @Override
+    public Undo exhaustAgentConnections() {
+        Host primary = leader().orElseThrow();
+        execute(primary, "ALTER ROLE quorumwatch CONNECTION LIMIT 0; SELECT true");
+        return () -> execute(primary, "ALTER ROLE quorumwatch CONNECTION LIMIT -1; SELECT true");
+    }
+
     /** Only Patroni's own connections and replication stay allowed. */
     @Override
     public Undo lockOutClients() {

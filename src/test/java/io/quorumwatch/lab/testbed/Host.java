@@ -57,6 +57,11 @@ public final class Host implements AutoCloseable {
         return subnet + ".2";
     }
 
+    /** It is in the host's certificate, and resolves only through {@link Names}. */
+    public String dnsName() {
+        return name + ".lab.test";
+    }
+
     /** Makes {@link Http} use TLS on this port. */
     public void useTls(int port, PeerCertificates certificates) {
         tlsPorts.put(port, certificates.clientContext());

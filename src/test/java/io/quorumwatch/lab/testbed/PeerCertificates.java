@@ -132,7 +132,7 @@ public final class PeerCertificates {
     }
 
     private void renew(Host host) {
-        issue(host.name(), host.address(), 365);
+        issue(host.name(), host.address() + ",DNS:" + host.dnsName(), 365);
     }
 
     private void issue(String name, String address, int days) {

@@ -120,6 +120,11 @@ public final class Testbed implements AutoCloseable {
                 "ip saddr != " + CLIENT_ADDRESS + " ip daddr " + host.address() + " tcp dport " + port + " drop");
     }
 
+    /** Drops the packets of the agent and the client to one port of the host. */
+    public Undo blockClients(Host host, int port) {
+        return filter("output", "ip daddr " + host.address() + " tcp dport " + port + " drop");
+    }
+
     /** Resets the connections of the agent and the client to one port of the host. */
     public Undo closePort(Host host, int port) {
         return filter("output", "ip daddr " + host.address() + " tcp dport " + port + " reject with tcp reset");

@@ -4,6 +4,7 @@ import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.IdleConnections;
 import io.quorumwatch.lab.testbed.PeerCertificates;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
@@ -25,6 +26,7 @@ final class Ensemble implements Cluster {
     private static final int QUORUM_PORT = 2888;
     private static final int ELECTION_PORT = 3888;
     private static final int ADMIN_PORT = 8080;
+    private static final int MAX_CLIENT_CONNECTIONS = 60;
 
     private final Path jars;
     private final Testbed testbed;
@@ -125,11 +127,25 @@ final class Ensemble implements Cluster {
         return () -> Commands.run("cd %s; printf laboratory >next; mv next digest-password", testbed.files());
     }
 
-    /** The lab's ZooKeeper client has the agent's address. */
+    @Override
+    public Optional<Runnable> revocableSecret(Path files) {
+        return Optional.of(() -> Commands.run("printf outdated >%s/digest-password", files));
+    }
+
+    @Override
+    public Optional<String> connectionLimitSetting() {
+        return Optional.of("maxClientCnxns");
+    }
+
+    @Override
+    public Undo exhaustAgentConnections() {
+        return IdleConnections.hold(testbed.hosts(), CLIENT_PORT, MAX_CLIENT_CONNECTIONS + 1);
+    }
+
     @Override
     public Undo lockOutClients() {
         return Undo.all(testbed.hosts().stream()
-                .map(host -> testbed.blockAgent(host, CLIENT_PORT))
+                .map(host -> testbed.blockClients(host, CLIENT_PORT))
                 .toList());
     }
 

@@ -1,6 +1,7 @@
 package io.quorumwatch.lab.zookeeper;
 
 import io.quorumwatch.lab.testbed.Http;
+import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -88,6 +89,7 @@ final class ZooKeeperClient {
     private static int execute(SocketFactory sockets, InetSocketAddress server, ByteBuffer request) {
         long deadline = Time.now() + Http.TIMEOUT.toMillis();
         try (Socket socket = sockets.createSocket()) {
+            socket.bind(new InetSocketAddress(Testbed.CLIENT_ADDRESS, 0));
             socket.connect(server, (int) Http.TIMEOUT.toMillis());
             // The TLS handshake reads before the first reply is awaited.
             socket.setSoTimeout((int) Http.TIMEOUT.toMillis());
