@@ -40,7 +40,7 @@ final class MemberConnection {
 
     private Runnable idleCloseHandler = () -> {};
     private Connector.@Nullable Opened open;
-    private @Nullable Exchange current;
+    private @Nullable ScrapeExchange current;
     private MultiMap sentHeaders = HttpHeaders.headers();
     private boolean connecting;
     private boolean closed;
@@ -108,7 +108,7 @@ final class MemberConnection {
     }
 
     private Future<Fetched> attempt(@Nullable String body) {
-        Exchange exchange = new Exchange(intakes, body);
+        ScrapeExchange exchange = new ScrapeExchange(intakes, body);
         current = exchange;
         if (open != null) {
             exchange.send(open);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * One request and its response, which is parsed as it arrives. The first outcome completes {@link #result}, and whatever the connection
  * delivers after that is ignored. Used from one event loop only.
  */
-final class Exchange {
+final class ScrapeExchange {
 
     private final IntakePool intakes;
     private final @Nullable String requestBody;
@@ -38,7 +38,7 @@ final class Exchange {
     private @Nullable RequestFailure rejection;
 
     /** A request with a body is a {@code POST}. */
-    Exchange(IntakePool intakes, @Nullable String requestBody) {
+    ScrapeExchange(IntakePool intakes, @Nullable String requestBody) {
         this.intakes = intakes;
         this.requestBody = requestBody;
     }
