@@ -65,6 +65,15 @@ class LauncherIT {
     }
 
     @Test
+    void onlyASmallAgentCompilesEarly() throws Exception {
+        String option = "-XX:CompileThresholdScaling";
+
+        assertThat(launch("run", Map.of("QUORUMWATCH_SIZE", "small"))).contains(option);
+        assertThat(launch("run", Map.of("QUORUMWATCH_SIZE", "large"))).doesNotContain(option);
+        assertThat(launch("check", Map.of("QUORUMWATCH_SIZE", "small"))).doesNotContain(option);
+    }
+
+    @Test
     void aShortCommandUsesAnArchiveFromItsSecondRunUntilTheJarChanges() throws Exception {
         assertThat(launch("status", Map.of())).contains("DumpLoadedClassList");
         assertThat(launch("status", Map.of())).contains("SharedArchiveFile");
