@@ -1,5 +1,6 @@
 package io.quorumwatch.health.blindspot;
 
+import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
@@ -10,6 +11,8 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -56,10 +59,19 @@ public final class BlindSpots {
                 blind.put(verdict.topic(), verdict);
             }
         }
+        Topology declared = plan.catalogue().topology();
+        // As in Vault on another storage backend, which has no Raft metrics to export.
+        boolean withoutRaft = declared.of(signals.values().stream()) != declared;
         return blind.values().stream()
+                .filter(verdict -> !(withoutRaft && isAboutRaft(plan, verdict)))
                 .filter(verdict -> !needsAbsentPeers(plan, verdict.condition(), signals.values()))
                 .map(verdict -> MissingInputs.explain(plan, verdict, signals))
                 .toList();
+    }
+
+    private static boolean isAboutRaft(WatchPlan plan, Verdict verdict) {
+        ConditionSpec condition = plan.condition(verdict.condition());
+        return condition != null && condition.concern() == Concern.RAFT;
     }
 
     /** Whether the condition is about peers in a cluster that has none. */

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.Saying;
 import io.quorumwatch.profile.Profiles;
@@ -16,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BlindSpotsTest {
 
@@ -51,6 +54,17 @@ class BlindSpotsTest {
                                 List.of("clients-missing"),
                                 "no signal clients-registered",
                                 "Export zipnet_client_registry_size. Run `quorumwatch inspect URL --profile zipnet` to see what is missing."));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 0"})
+    void onlyAVaultThatUsesRaftIsAskedForItsMetrics(int electedExternally, int expected) {
+        WatchPlan vault = Profiles.load().profile("vault").plan(TestClusters.of("acme", "vault", Map.of(), "m1"));
+        Signals.Builder signals = new Signals.Builder();
+        signals.set(Topology.ELECTED_EXTERNALLY, electedExternally);
+
+        assertThat(ofVerdicts(vault, List.of(blind("apply-backlog")), Map.of("m1", signals.build())))
+                .hasSize(expected);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.RequestFailure.Kind;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,5 +30,29 @@ class AgentDiagnosisTest {
                 .firesFor("m2", "client-check-failing")
                 .ranking()
                 .begins(cause, VERY_LIKELY, "m2");
+    }
+
+    @Test
+    void zooKeepersLimitPerAddressIsOneCauseWithTheFailingCheck() {
+        Case.of("zookeeper", 3)
+                .passes(15)
+                .firesFor("m2", "client-check-failing")
+                .passes(10)
+                .firesFor("m2", "connections-rejected")
+                .ranking()
+                .begins("connections-rejected", VERY_LIKELY, "m2")
+                .advises("connections-rejected", "maxClientCnxns")
+                .doesNotName("client-check-failing");
+    }
+
+    @Test
+    void aProxyIsNotBlamedForAMemberThatItsPeersHaveLost() {
+        Case.etcd(3)
+                .respondsWithStatus(500, "m2")
+                .bonds(1, "m1", "m3")
+                .passes(15)
+                .firesFor("m2", "member-down")
+                .ranking()
+                .begins("member-stopped", VERY_LIKELY, "m2");
     }
 }

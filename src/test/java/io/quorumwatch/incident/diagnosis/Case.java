@@ -65,6 +65,7 @@ public final class Case {
 
     /** How a member behaves at present. */
     private static final class State {
+        private @Nullable String error;
         private final String role;
         private @Nullable ScrapeFailure failure;
         private final Map<Signal, Double> signals = new HashMap<>();
@@ -204,7 +205,7 @@ public final class Case {
         ScrapeFailure failure = state.failure;
         MemberReading reading = failure == null
                 ? page(name, state)
-                : MemberReading.failed("acme", name, state.role, now, now, failure, false)
+                : MemberReading.failed("acme", name, state.role, now, now, failure, state.error, false)
                         .with(new Signals.Builder().build(), MemberStatus.NONE.withChecks(state.status.checks()));
         state.restarts = false;
         var unused = file.read(reading);
@@ -258,6 +259,10 @@ public final class Case {
     /** They answer the look, and not with a page. */
     public Case fails(ScrapeFailure failure, String... names) {
         return each(names, state -> state.failure = failure);
+    }
+
+    public Case respondsWithStatus(int status, String... names) {
+        return fails(ScrapeFailure.BAD_STATUS, names).each(names, state -> state.error = "status " + status);
     }
 
     public Case answers(String... names) {
