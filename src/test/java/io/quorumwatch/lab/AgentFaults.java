@@ -70,10 +70,12 @@ final class AgentFaults {
                         Names.publish(cluster.testbed().hosts())::close));
             case "proxy-503" -> {
                 ForwardProxy proxy = new ForwardProxy(vertx);
+                // The write check cannot use TLS to PostgreSQL through a proxy.
+                String proxied = entry.replace("verify-full", "disable");
                 yield Optional.of(new AgentFault(
                         kind,
                         Scope.CLUSTER_ENTRY,
-                        entry + ", proxy-url: '" + proxy.url() + "'",
+                        proxied + ", proxy-url: '" + proxy.url() + "'",
                         "proxy-url",
                         agent -> proxy.fail()));
             }

@@ -1,13 +1,18 @@
 package io.quorumwatch.lab.testbed;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
 
 /** Uses up a server's limit for the agent's address, as a leaking client on the agent's host would. */
 public final class IdleConnections {
@@ -19,6 +24,34 @@ public final class IdleConnections {
         return Undo.all(hosts.stream()
                 .map(host -> hold(new InetSocketAddress(host.address(), port), count))
                 .toList());
+    }
+
+    /** For a server that counts a connection only after its TLS handshake, and then keeps it. Each second, it gets more until it rejects one. */
+    public static Undo holdAfterHandshake(List<Host> hosts, int port, int count) {
+        List<Socket> open = new ArrayList<>();
+        Undo refill = Time.repeat(Duration.ofSeconds(1), () -> {
+            for (Host host : hosts) {
+                Stream.generate(() -> handshake(host, port))
+                        .limit(count)
+                        .takeWhile(Optional::isPresent)
+                        .forEach(socket -> open.add(socket.orElseThrow()));
+            }
+        });
+        return Undo.all(List.of(refill, () -> open.forEach(IdleConnections::close)));
+    }
+
+    private static Optional<Socket> handshake(Host host, int port) {
+        try {
+            SSLSocket socket = (SSLSocket) host.newSocket(port);
+            socket.connect(new InetSocketAddress(host.address(), port));
+            socket.setSoTimeout((int) Http.TIMEOUT.toMillis());
+            socket.startHandshake();
+            // Closing would otherwise wait that long for the server.
+            socket.setSoTimeout(1);
+            return Optional.of(socket);
+        } catch (IOException rejected) {
+            return Optional.empty();
+        }
     }
 
     private static Undo hold(InetSocketAddress server, int count) {
@@ -55,7 +88,7 @@ public final class IdleConnections {
         return ended;
     }
 
-    private static void close(SocketChannel channel) {
+    private static void close(Closeable channel) {
         try {
             channel.close();
         } catch (IOException e) {

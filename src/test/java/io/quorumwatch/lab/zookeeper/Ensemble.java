@@ -80,6 +80,7 @@ final class Ensemble implements Cluster {
     private String secure(Host member) {
         PeerCertificates certificates = testbed.certificates();
         member.useTls(ADMIN_PORT, certificates);
+        member.useTls(CLIENT_PORT, certificates);
         Path keyStore = testbed.files().resolve(member.name() + ".p12");
         Commands.run(
                 "openssl pkcs12 -export -in %s -inkey %s -passout pass:laboratory -out %s",
@@ -107,22 +108,25 @@ final class Ensemble implements Cluster {
                 : List.of();
     }
 
-    /** The check creates its znode with an ACL for this user alone. */
+    /** A znode that the check created itself would also admit its client certificate, whatever the password. */
     @Override
     public String writeCheck() {
+        InetSocketAddress server = new InetSocketAddress(testbed.hosts().get(0).address(), CLIENT_PORT);
+        String digest = Commands.output("printf quorumwatch:laboratory | openssl sha1 -binary | openssl base64")
+                .strip();
+        Time.require(
+                "the check's znode exists",
+                Duration.ofMinutes(1),
+                () -> ZooKeeperClient.createFor(sockets(), server, "/quorumwatch", "quorumwatch:" + digest));
         Path password = testbed.files().resolve("digest-password");
         Commands.run("printf laboratory >%s", password);
         return "{basic-auth: {username: quorumwatch, password-file: %s}}".formatted(password);
     }
 
-    /** Changes the password once the check has created its znode. A missing file would block the shared agent's reloads. */
+    /** Changes the password. A missing file would block the shared agent's reloads. */
     @Override
     public Undo rejectWriteCheck() {
-        InetSocketAddress server = new InetSocketAddress(testbed.hosts().get(0).address(), CLIENT_PORT);
-        Time.require(
-                "the write check has run",
-                Duration.ofMinutes(1),
-                () -> ZooKeeperClient.exists(sockets(), server, "/quorumwatch"));
+
         Commands.run("cd %s; printf other >next; mv next digest-password", testbed.files());
         return () -> Commands.run("cd %s; printf laboratory >next; mv next digest-password", testbed.files());
     }
@@ -139,7 +143,7 @@ final class Ensemble implements Cluster {
 
     @Override
     public Undo exhaustAgentConnections() {
-        return IdleConnections.hold(testbed.hosts(), CLIENT_PORT, MAX_CLIENT_CONNECTIONS + 1);
+        return IdleConnections.holdAfterHandshake(testbed.hosts(), CLIENT_PORT, MAX_CLIENT_CONNECTIONS);
     }
 
     @Override

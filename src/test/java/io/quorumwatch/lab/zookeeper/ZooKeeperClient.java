@@ -21,14 +21,14 @@ final class ZooKeeperClient {
 
     private static final int ALL_PERMISSIONS = 31;
     private static final int CREATE = 1;
-    private static final int EXISTS = 3;
+
     private static final int SET_DATA = 5;
     private static final int RECONFIG = 16;
     private static final int NULL_STRING = -1;
     private static final int CLOSE_SESSION = -11;
     private static final int ANY_VERSION = -1;
     private static final int CONNECTION_LOSS = -4;
-    private static final int NO_AUTH = -102;
+    private static final int NODE_EXISTS = -110;
 
     /** A reply starts with the request's id and a zxid. */
     private static final int ERROR_OFFSET = 12;
@@ -37,17 +37,21 @@ final class ZooKeeperClient {
 
     /** Creates the lab's znode for everyone, and returns whether it can be written. */
     static boolean create(SocketFactory sockets, InetSocketAddress server) {
-        ByteBuffer request = ByteBuffer.allocate(64)
+        return execute(sockets, server, createRequest(ZNODE, "world", "anyone")) == 0
+                || set(sockets, server, new byte[0]);
+    }
+
+    private static ByteBuffer createRequest(String path, String scheme, String id) {
+        return ByteBuffer.allocate(256)
                 .putInt(1)
                 .putInt(CREATE)
-                .put(text(ZNODE))
+                .put(text(path))
                 .putInt(0)
                 .putInt(1)
                 .putInt(ALL_PERMISSIONS)
-                .put(text("world"))
-                .put(text("anyone"))
+                .put(text(scheme))
+                .put(text(id))
                 .putInt(0);
-        return execute(sockets, server, request) == 0 || set(sockets, server, new byte[0]);
     }
 
     private static ByteBuffer text(String text) {
@@ -63,12 +67,10 @@ final class ZooKeeperClient {
         return execute(sockets, server, setDataRequest(data)) == 0;
     }
 
-    /** Whether the znode exists, even if its ACL denies this client. */
-    static boolean exists(SocketFactory sockets, InetSocketAddress server, String path) {
-        ByteBuffer request =
-                ByteBuffer.allocate(64).putInt(1).putInt(EXISTS).put(text(path)).put((byte) 0);
-        int code = execute(sockets, server, request);
-        return code == 0 || code == NO_AUTH;
+    /** Creates a znode for one digest user alone, and returns whether it exists. */
+    static boolean createFor(SocketFactory sockets, InetSocketAddress server, String path, String digestId) {
+        int code = execute(sockets, server, createRequest(path, "digest", digestId));
+        return code == 0 || code == NODE_EXISTS;
     }
 
     /** Adds or changes a server, given as its line in the configuration. */
