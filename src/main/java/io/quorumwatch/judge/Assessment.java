@@ -1,6 +1,7 @@
 package io.quorumwatch.judge;
 
 import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
@@ -9,6 +10,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
@@ -41,6 +43,9 @@ record Assessment(
             Severity atMost,
             Supplier<Map<String, Object>> evidence) {
         Predicate<ConditionTimeline> finding = timeline -> {
+            if (!timeline.hasFired() && mayBeOwnTimeout(condition, subject, since)) {
+                return timeline.unseen(now, UnknownReason.PAUSED, true);
+            }
             timeline.suppliedBy(InputSource.of(view, subject, now));
             return timeline.seenTrue(now, since, atMost, outlastsDoubt(condition) ? AgentDoubt.NONE : doubt);
         };
@@ -49,6 +54,22 @@ record Assessment(
         } else {
             see(condition, subject, finding, evidence);
         }
+    }
+
+    /** An agent that was just paused is short of CPU, as during a start on a busy host. Its scrapes must time out for longer to count. */
+    private boolean mayBeOwnTimeout(ConditionSpec condition, @Nullable String subject, Instant since) {
+        if (!condition.equals(Condition.MEMBER_DOWN)
+                || subject == null
+                || !now.isBefore(doubt.pagesAfter())
+                || doubt.clockJumped()) {
+            return false;
+        }
+        ObservedMember member = view.state().member(subject);
+        RequestFailure failure = member == null ? null : member.scrapeFailure();
+        return failure != null
+                && (failure.kind() == RequestFailure.Kind.TIMEOUT
+                        || failure.kind() == RequestFailure.Kind.CONNECT_TIMEOUT)
+                && now.isBefore(since.plus(Timing.SOON));
     }
 
     private boolean outlastsDoubt(ConditionSpec condition) {

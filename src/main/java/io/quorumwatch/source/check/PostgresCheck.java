@@ -87,6 +87,12 @@ final class PostgresCheck implements Check {
     }
 
     private Future<CheckResult> attempt(CheckRun run, boolean tls) {
+        if (tls && run.kind() == Kind.WRITE && run.endpoint().access().client().proxy() != null) {
+            // The client library never starts TLS in a tunnel, and its timeout would look like the server's.
+            return Future.succeededFuture(CheckResult.of(
+                    Fault.SETTINGS,
+                    "TLS does not work through proxy-url; connect directly, or set postgres-sslmode to disable"));
+        }
         return (tls ? tls(run) : Future.<ClientSSLOptions>succeededFuture())
                 .compose(ssl -> run.connectOptions().compose(to -> {
                     // The client library verifies the host that it connects to, and a certificate does not name a pod's

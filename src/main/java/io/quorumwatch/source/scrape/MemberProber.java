@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.time.AgentClock;
@@ -8,6 +9,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the latest probe of one member, and probes while its scrapes succeed. Used from one event loop only. */
@@ -15,14 +17,19 @@ final class MemberProber {
 
     private static final int SERVICE_UNAVAILABLE = 503;
 
+    /** To ignore more would hide a hung server from an agent that stays overloaded. */
+    private static final int MAX_IGNORED_TIMEOUTS = 3;
+
     private final Duration interval;
     private final PeerCertificates peers;
     private final AgentClock clock;
     private final Runnable onChange;
     private final Probe probe;
     private final Runner runner;
+    private final BooleanSupplier overloaded;
     private @Nullable ProbeResult latest;
     private boolean suspended;
+    private int ignoredTimeouts;
 
     /** {@code onChange} runs when probes start or stop failing, and for the first result after an outage. */
     MemberProber(Probe probe, Duration interval, Runner.Settings settings, PeerCertificates peers, Runnable onChange) {
@@ -31,6 +38,7 @@ final class MemberProber {
         this.peers = peers;
         this.clock = settings.clock();
         this.onChange = onChange;
+        overloaded = settings.overloaded();
         runner = new Runner(settings, this::run);
         runner.startIn(interval);
     }
@@ -51,6 +59,8 @@ final class MemberProber {
 
     /** Like {@link #probeSoon}, and also checks the peer certificates. */
     Future<Void> refresh() {
+        // Restart advice must see every failure.
+        ignoredTimeouts = MAX_IGNORED_TIMEOUTS;
         peers.expedite(clock.wall());
         return probeSoon();
     }
@@ -80,7 +90,16 @@ final class MemberProber {
         if (suspended && !run.isRequested()) {
             return Future.succeededFuture(interval);
         }
+        boolean startedOverloaded = overloaded.getAsBoolean();
         return probe.run(run).map(result -> {
+            // A caller that waits for this probe must not be left with an earlier success.
+            boolean mayIgnore = (latest == null || !run.isRequested()) && ignoredTimeouts < MAX_IGNORED_TIMEOUTS;
+            if (!handshakeTimedOut(result)) {
+                ignoredTimeouts = 0;
+            } else if (mayIgnore && (startedOverloaded || overloaded.getAsBoolean())) {
+                ignoredTimeouts++;
+                return Runner.RETRY_DELAY;
+            }
             store(result);
             return failed(latest) ? Collections.min(List.of(Runner.RETRY_DELAY, interval)) : interval;
         });
@@ -103,6 +122,14 @@ final class MemberProber {
         if (changed) {
             onChange.run();
         }
+    }
+
+    /** A handshake takes the agent's own CPU time, and its timeout is not postponed as the deadline of a run is. */
+    private static boolean handshakeTimedOut(ProbeResult result) {
+        RequestFailure failure = result.connection().cause();
+        return failure != null
+                && failure.kind() == RequestFailure.Kind.TIMEOUT
+                && failure.reason() == ScrapeFailure.TLS;
     }
 
     private static boolean failed(@Nullable ProbeResult result) {

@@ -411,6 +411,10 @@ remedies:
       step: >-
         The {detail.check} check waits for a lock on its own table or key: "{detail.error}". Other clients need not be affected. Find the
         session that holds the lock on {member}.
+    - if: [detail.reason=agent_only, detail.fault=access]
+      step: >-
+        Other clients write through {member}, but the {detail.check} check is denied: "{detail.error}". Check its credentials (`basic-auth` or
+        `bearer-token-file`, also under `write-check`), and the permissions and limits of their user.
     - if: [detail.reason=agent_only]
       step: >-
         Other clients write through {member}, but the {detail.check} check fails: "{detail.error}". Check whether a new client can connect,

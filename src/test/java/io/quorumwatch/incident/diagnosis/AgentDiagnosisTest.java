@@ -47,7 +47,7 @@ class AgentDiagnosisTest {
 
     @Test
     void aProxyIsNotBlamedForAMemberThatItsPeersHaveLost() {
-        Case.etcd(3)
+        Case.of("etcd", 3)
                 .respondsWithStatus(500, "m2")
                 .bonds(1, "m1", "m3")
                 .passes(15)

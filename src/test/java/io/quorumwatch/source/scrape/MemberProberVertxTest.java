@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
@@ -28,6 +29,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(VertxExtension.class)
 class MemberProberVertxTest {
@@ -54,6 +57,36 @@ class MemberProberVertxTest {
                 Runner.once(vertx, new Runner.Settings(timers, new SystemClock(), timeout, () -> false), probe::run));
 
         assertThat(requestsAtEachDeadline).startsWith(0, 1, 2, 3, 4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 3"})
+    void onlyAnOverloadedAgentRetriesAHandshakeBeforeItCounts(boolean overloaded, int ignored, Vertx vertx)
+            throws Exception {
+        int port = vertx.createNetServer()
+                .connectHandler(socket -> {})
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        Probe probe = new Probe(
+                new Connector(vertx, Duration.ofMillis(500), ScrapeFixture.SETTINGS),
+                Endpoint.of(URI.create("https://127.0.0.1:" + port + "/"), MemberConfig.Access.PLAIN),
+                ProbePlan.CONNECTION_ONLY,
+                HttpMethod.GET);
+        MemberProber prober = new MemberProber(
+                probe,
+                Duration.ofHours(1),
+                new Runner.Settings(Timers.of(vertx), new SystemClock(), Waiting.LIMIT, () -> overloaded),
+                new PeerCertificates(url -> Future.failedFuture("no peers"), List::of, Duration.ofHours(1)),
+                () -> {});
+        Context context = vertx.getOrCreateContext();
+
+        for (int attempt = 0; attempt <= ignored; attempt++) {
+            assertThat(prober.latest()).isNull();
+            Waiting.await(OnContext.run(context, prober::probeSoon));
+        }
+
+        assertThat(prober.latest().connection().cause().kind()).isEqualTo(RequestFailure.Kind.TIMEOUT);
     }
 
     @Test

@@ -146,6 +146,17 @@ class PostgresCheckVertxTest {
     }
 
     @Test
+    void aWriteWithTlsThroughAProxyIsASetupProblemAndNoTimeout() throws Exception {
+        ClientCheck check = first(
+                "write",
+                LOGIN + "parameters: {postgres-sslmode: prefer}, proxy-url: 'http://127.0.0.1:" + server.actualPort()
+                        + "',");
+
+        assertThat(check.fault()).isEqualTo(Fault.SETTINGS);
+        assertThat(check.error()).contains("proxy-url");
+    }
+
+    @Test
     void verifyCaDoesNotTrustEveryPublicAuthority() throws Exception {
         assertThat(first("write", LOGIN + "parameters: {postgres-sslmode: verify-ca},")
                         .error())

@@ -40,6 +40,21 @@ class MemberRulesTest {
     }
 
     @Test
+    void afterAPauseOfTheAgentATimeoutMustLastButAClosedPortNeedNot() {
+        scene.run(10);
+        scene.agentWasPaused();
+        scene.actor(2).fails(ScrapeFailure.TIMEOUT);
+        scene.actor(3).fails(ScrapeFailure.REFUSED);
+        scene.run(20);
+        scene.expectUnknown(MEMBER_DOWN, "server-2", "paused");
+        scene.expectFiring(MEMBER_DOWN, "server-3", Severity.WARNING);
+
+        scene.agentWasPaused();
+        scene.run(12);
+        scene.expectFiring(MEMBER_DOWN, "server-2", Severity.WARNING);
+    }
+
+    @Test
     void aLookBesideThoseThatAreDueMakesNobodyDownSooner() {
         scene.run(10);
         scene.actor(2).fails(ScrapeFailure.REFUSED);
