@@ -3,6 +3,7 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signals;
 import io.quorumwatch.state.CheckFailure.Others;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,12 @@ record CheckHistory(Set<Kind> passed, Set<Kind> ran, List<Instant> writes, List<
 
     private static final String WRITE_ACTIVITY = "write-activity";
 
+    /** The total duration of those writes, for a server that also counts the ones that it completes after their client's timeout. */
+    private static final String WRITE_SECONDS = "client-write-seconds";
+
+    /** Well below a client's timeout, because a mean hides the slowest writes. */
+    private static final double PROMPT_SECONDS = 1;
+
     /** Background work, such as a checkpoint, moves a counter once or twice. Clients keep it moving. */
     private static final int SUSTAINED = 3;
 
@@ -41,8 +48,7 @@ record CheckHistory(Set<Kind> passed, Set<Kind> ran, List<Instant> writes, List<
             return this;
         }
         String counter = reading.signals().has(CLIENT_WRITES) ? CLIENT_WRITES : WRITE_ACTIVITY;
-        boolean grew = previous != null
-                && reading.signals().get(counter) > previous.signals().get(counter);
+        boolean grew = previous != null && hasPromptWrites(counter, previous.signals(), reading.signals());
         List<Instant> moves = grew
                 ? Stream.concat(writes.stream().skip(writes.size() / SUSTAINED), Stream.of(reading.answeredAt()))
                         .toList()
@@ -69,6 +75,12 @@ record CheckHistory(Set<Kind> passed, Set<Kind> ran, List<Instant> writes, List<
 
     CheckHistory unproven() {
         return new CheckHistory(Set.of(), ran, writes, failures);
+    }
+
+    private static boolean hasPromptWrites(String counter, Signals before, Signals now) {
+        double writes = now.get(counter) - before.get(counter);
+        double seconds = now.get(WRITE_SECONDS) - before.get(WRITE_SECONDS);
+        return writes > 0 && (Double.isNaN(seconds) || seconds / writes < PROMPT_SECONDS);
     }
 
     private static boolean isSustained(List<Instant> moves, Instant now, Duration staleAfter) {

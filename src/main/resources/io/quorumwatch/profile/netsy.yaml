@@ -94,6 +94,9 @@ group-signals:
   write-activity: [{metrics: *requests, labels: {kind: txn, result: success}, how: sum}, *zero]
   proxy-errors: [{metrics: [netsy_replica_proxy_requests_total], labels: {result: error}, how: sum}, *zero]
   client-writes: [{metrics: *requests, labels: {kind: txn, result: success}, how: sum, by-one-member: true}]
+  # A write counts as a success even if its client has given up.
+  client-write-seconds:
+    - {metrics: [netsy_client_request_duration_seconds_sum, netsy_replica_proxy_request_duration_seconds_sum], how: sum, by-one-member: true}
   request-seconds: [{metrics: [netsy_client_request_duration_seconds_sum, netsy_replica_proxy_request_duration_seconds_sum], how: sum}, *zero]
   storage-retries: [{metrics: [netsy_retries_total], labels: {operation: object_storage_write}}, *zero]
   # Chunks only: the duration of a snapshot depends on its size.

@@ -63,6 +63,14 @@ class OutageEvidenceRecordingsTest {
         assertThat(run.incidentAt(65).firstCause().next()).contains("vault-2", "step-down");
     }
 
+    @Test
+    void writesThatCompleteAfterTheirClientsGaveUpExcuseNothing() {
+        Replayed run = Replayed.of("lab-netsy/storage-slow");
+
+        assertThat(run.healthAt(31)).isEqualTo(NOT_READY);
+        assertThat(run.incidentAt(43).severity()).isEqualTo(Severity.PAGE);
+    }
+
     /** A forged message follows at second 309. */
     @Test
     void aLaggingBackendIsAWarningAboutItsEndpoint() {

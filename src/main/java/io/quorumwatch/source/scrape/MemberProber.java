@@ -94,7 +94,7 @@ final class MemberProber {
         return probe.run(run).map(result -> {
             // A caller that waits for this probe must not be left with an earlier success.
             boolean mayIgnore = (latest == null || !run.isRequested()) && ignoredTimeouts < MAX_IGNORED_TIMEOUTS;
-            if (!handshakeTimedOut(result)) {
+            if (!mayBeOwnTimeout(result)) {
                 ignoredTimeouts = 0;
             } else if (mayIgnore && (startedOverloaded || overloaded.getAsBoolean())) {
                 ignoredTimeouts++;
@@ -124,12 +124,12 @@ final class MemberProber {
         }
     }
 
-    /** A handshake takes the agent's own CPU time, and its timeout is not postponed as the deadline of a run is. */
-    private static boolean handshakeTimedOut(ProbeResult result) {
+    /** A first connection and every handshake take the agent's own CPU time. A handshake's timeout is also never extended. */
+    private boolean mayBeOwnTimeout(ProbeResult result) {
         RequestFailure failure = result.connection().cause();
         return failure != null
                 && failure.kind() == RequestFailure.Kind.TIMEOUT
-                && failure.reason() == ScrapeFailure.TLS;
+                && (latest == null || failure.reason() == ScrapeFailure.TLS);
     }
 
     private static boolean failed(@Nullable ProbeResult result) {
