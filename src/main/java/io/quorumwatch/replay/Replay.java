@@ -8,6 +8,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.incident.diagnosis.Settlement;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.OwnInstance;
@@ -41,6 +42,7 @@ public final class Replay {
     private final List<ReplayedCluster> clusters = new ArrayList<>();
     private final Map<String, ReplayedDiscovery> discoveries = new HashMap<>();
     private List<Maintenance> declared = List.of();
+    private Duration settlingPeriod = Settlement.PERIOD;
     private Instant restartAt = Instant.MAX;
 
     private final boolean readsLogs;
@@ -95,6 +97,12 @@ public final class Replay {
         declared = List.copyOf(maintenance);
     }
 
+    /** Shows every cause that diagnosis proposes at once, to test diagnosis apart from {@link Settlement}. */
+    Replay withoutSettling() {
+        settlingPeriod = Duration.ZERO;
+        return this;
+    }
+
     /** At this time another agent takes over, which knows of the one before it what survives a restart. */
     void restartAt(Instant at) {
         restartAt = at;
@@ -104,6 +112,7 @@ public final class Replay {
         ReplayedAgent agent = new ReplayedAgent(
                 clusters.stream().map(ReplayedCluster::plan).toList(),
                 declared,
+                settlingPeriod,
                 new ReplayedAgent.Listeners(changes, health, advice),
                 now);
         for (int i = 0; previous != null && i < clusters.size(); i++) {

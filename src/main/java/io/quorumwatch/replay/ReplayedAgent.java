@@ -71,9 +71,9 @@ final class ReplayedAgent {
         ClusterState state;
         Instant nextReview = Instant.MIN;
 
-        Cluster(WatchPlan plan) {
+        Cluster(WatchPlan plan, Duration settlingPeriod) {
             state = ClusterState.initial(plan);
-            incidents = new IncidentLifecycle(plan);
+            incidents = new IncidentLifecycle(plan, settlingPeriod);
             evaluators = Watchers.rulesFor(plan).stream()
                     .map(rules ->
                             new ConcernEvaluator(new ConcernJudge(plan, rules), nanos(), ReplayedAgent.this::aggregate))
@@ -81,7 +81,12 @@ final class ReplayedAgent {
         }
     }
 
-    ReplayedAgent(List<WatchPlan> plans, List<Maintenance> windows, Listeners listeners, Instant start) {
+    ReplayedAgent(
+            List<WatchPlan> plans,
+            List<Maintenance> windows,
+            Duration settlingPeriod,
+            Listeners listeners,
+            Instant start) {
         this.listeners = listeners;
         now = start;
         nextUniverseHeartbeat = start;
@@ -89,7 +94,7 @@ final class ReplayedAgent {
                 new Aggregation(new ClusterSnapshots(), new HealthState(new AgentIdentity("replay", "", start), start));
         aggregation.watch(plans, start);
         universes = ConcernRules.universes(plans);
-        plans.forEach(plan -> clusters.put(plan.watched(), new Cluster(plan)));
+        plans.forEach(plan -> clusters.put(plan.watched(), new Cluster(plan, settlingPeriod)));
         clusters.values().forEach(cluster -> cluster.incidents.useWindows(windows));
     }
 

@@ -82,9 +82,8 @@ class DeclaredRestartsTest {
                         assertThat(remedy.restarts())
                                 .as("%s of %s", key, profile)
                                 .isNotEqualTo(Restarts.UNDECLARED);
-                        // Incidents do not show first steps.
+
                         if (remedy.restarts() == Restarts.NONE
-                                && !key.endsWith(Runbook.FIRST)
                                 && !RestartWording.instructions(remedy.template())
                                         .isEmpty()) {
                             exempt.add(profile + " " + key);
@@ -99,6 +98,7 @@ class DeclaredRestartsTest {
                 .containsExactly(
                         "etcd crash-loop.failed-starts",
                         "etcd database-fragmented",
+                        "patroni leader-multiple.first",
                         "patroni split-brain-risk.note",
                         "vault node-removed");
     }
@@ -113,7 +113,8 @@ class DeclaredRestartsTest {
         return Replayed.of(FROZEN_MAJORITY, TestClusters.loadAll(config)).incidents().stream()
                 .filter(incident -> !incident.resolved())
                 .flatMap(incident -> incident.causes().stream())
-                .filter(cause -> cause.cause().equals("member-frozen") && !cause.recovered())
+                .filter(cause -> cause.cause().equals("member-frozen")
+                        && cause.headline().matches(".* (is|are) unresponsive"))
                 .map(RankedCause::next)
                 // The variant member-frozen.unconfirmed keeps its built-in step.
                 .filter(step -> !step.startsWith("Check the process"))

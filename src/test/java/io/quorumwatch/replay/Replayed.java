@@ -41,6 +41,7 @@ public record Replayed(
 
     private static final Path RESOURCES = Path.of("src/test/resources");
     private static final Map<Path, Replayed> REPLAYED = new ConcurrentHashMap<>();
+    private static final Map<Path, Replayed> PROPOSALS = new ConcurrentHashMap<>();
 
     /** Replays a directory below {@code src/test/resources}, such as {@code findings/etcd/defrag}. */
     public static Replayed of(String resource) {
@@ -52,14 +53,32 @@ public record Replayed(
         return directory.startsWith(RESOURCES) ? REPLAYED.computeIfAbsent(directory, Replayed::play) : play(directory);
     }
 
+    /** Replays with every cause that diagnosis proposes, for tests of what it proposes and when. */
+    public static Replayed proposals(String resource) {
+        return proposals(RESOURCES.resolve(resource));
+    }
+
+    public static Replayed proposals(Path directory) {
+        return PROPOSALS.computeIfAbsent(
+                directory,
+                same -> of(
+                        directory,
+                        replay(TestClusters.loadAll(directory.resolve(RecordingFiles.CONFIG)))
+                                .withoutSettling()));
+    }
+
     private static Replayed play(Path directory) {
         return of(directory, TestClusters.loadAll(directory.resolve(RecordingFiles.CONFIG)));
     }
 
     public static Replayed of(Path directory, AgentConfig config) {
+        return of(directory, replay(config));
+    }
+
+    private static Replay replay(AgentConfig config) {
         Replay replay = new Replay(config.clusters(), Profiles.load(), Replay.Sight.ALL);
         replay.declare(config.maintenance());
-        return of(directory, replay);
+        return replay;
     }
 
     public static Replayed of(Path directory, Replay replay) {

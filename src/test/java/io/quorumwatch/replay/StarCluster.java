@@ -122,6 +122,7 @@ final class StarCluster {
                 .collect(Collectors.joining(", "));
         watch = new VirtualWatch(
                 CustomProfiles.cluster(profile, "members: [" + configured + "]"), START, any -> FamilyFilter.NONE);
+        watch.showProposals();
     }
 
     Member anyFollower() {

@@ -14,12 +14,14 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.incident.diagnosis.Settlement;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.state.ClusterState;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,6 +50,7 @@ class VirtualWatch {
     private ReplayedCluster cluster;
     private ReplayedAgent agent;
     private Instant now;
+    private Duration settlingPeriod = Settlement.PERIOD;
 
     /**
      * @param yaml the configuration of one cluster
@@ -85,6 +88,12 @@ class VirtualWatch {
                 PROFILES.logReaderFor(config),
                 cluster -> WatchPlan.of(cluster, profile.voters(), profile.thresholds()),
                 filter);
+    }
+
+    /** Shows every cause that diagnosis proposes. Call it before the first scrape. */
+    void showProposals() {
+        settlingPeriod = Duration.ZERO;
+        agent = newAgent();
     }
 
     ClusterState clusterState() {
@@ -146,7 +155,11 @@ class VirtualWatch {
 
     private ReplayedAgent newAgent() {
         return new ReplayedAgent(
-                List.of(cluster.plan()), List.of(), new ReplayedAgent.Listeners(this::keep, null, null), now);
+                List.of(cluster.plan()),
+                List.of(),
+                settlingPeriod,
+                new ReplayedAgent.Listeners(this::keep, null, null),
+                now);
     }
 
     private void keep(BusMessage message) {

@@ -89,7 +89,7 @@ record Candidate(
     boolean needsAction(Runbook runbook) {
         CauseSpec spec = runbook.cause(id.cause());
         return !isDormant()
-                && reach.happenedAt() == null
+                && (reach.happenedAt() == null || status == Status.AWAITING_SERVICE)
                 && switch (status) {
                     case ACTIVE, FALLBACK, AWAITING_SERVICE -> true;
                     case EARLIER -> !explained.isEmpty();
@@ -102,7 +102,8 @@ record Candidate(
 
     /** Whether the fault has ended, or comes and goes and is absent at this moment. */
     boolean isDormant() {
-        return status == Status.RECOVERED || (reach.overAt() != null && !is(Cause.PLANNED_WORK));
+        return status == Status.RECOVERED
+                || (reach.overAt() != null && status != Status.AWAITING_SERVICE && !is(Cause.PLANNED_WORK));
     }
 
     Candidate as(Status other) {

@@ -37,10 +37,15 @@ public final class CauseFinder {
     private final CaseFile file;
     private final CauseGraph graph;
     private final CauseHistory history;
+    private final Duration settlingPeriod;
     private final Settlement settlement;
     private List<Candidate> proposed = List.of();
     private @Nullable Incident restored;
     private Instant restoredUntil = Instant.MIN;
+
+    /** Whether the previous agent stopped before a cause could settle, so that any cause is possible. */
+    private boolean restoredUnsettled;
+
     private Set<String> advice = Set.of();
     private boolean adviceChanged;
     private Map<String, List<List<String>>> restarts = Map.of();
@@ -48,6 +53,7 @@ public final class CauseFinder {
     /** A settling period of zero publishes every proposed cause. */
     public CauseFinder(CaseFile file, Duration settlingPeriod) {
         this.file = file;
+        this.settlingPeriod = settlingPeriod;
         graph = new CauseGraph(file);
         history = new CauseHistory(file);
         settlement = new Settlement(file, history, settlingPeriod);
@@ -60,7 +66,11 @@ public final class CauseFinder {
         advice = report.templates();
         restored = incident;
         restoredUntil = now.plus(CaseFile.SETTLES);
-        history.restore(incident, now);
+        restoredUnsettled = incident.firstCause().cause().equals(Cause.UNKNOWN)
+                && incident.at().isBefore(incident.openedAt().plus(settlingPeriod));
+        if (!restoredUnsettled) {
+            history.restore(incident, now);
+        }
         proposed = history.conclude(now);
         return causes;
     }
@@ -111,7 +121,7 @@ public final class CauseFinder {
         ranking.removeIf(candidate ->
                 (candidate.status() == Status.FALLBACK || candidate.status().isPast())
                         && history.get(candidate.id()) == null);
-        putPresentBeforeDormant(ranking, now);
+        history.putPresentBeforeDormant(ranking, now);
         if (ranking.isEmpty()) {
             ranking.add(UnknownCause.of(file, firing));
         }
@@ -141,16 +151,18 @@ public final class CauseFinder {
 
     /** Whether the first or a very likely cause can produce the condition, even if that cause has not settled. */
     public boolean expects(String condition) {
-        return proposed.stream()
-                .filter(each -> each.equals(proposed.get(0)) || each.likelihood() == Likelihood.VERY_LIKELY)
-                .anyMatch(each -> graph.explains(each.id().cause(), condition));
+        return restoredUnsettled
+                || proposed.stream()
+                        .filter(each -> each.equals(proposed.get(0)) || each.likelihood() == Likelihood.VERY_LIKELY)
+                        .anyMatch(each -> graph.explains(each.id().cause(), condition));
     }
 
     /** Whether any cause can stall rounds or hide a stall, even if that cause has not settled. */
     public boolean mayStallRounds() {
-        return proposed.stream()
-                .anyMatch(each -> each.is(Cause.WATCHER_CUT_OFF)
-                        || graph.explains(each.id().cause(), Condition.ROUND_STALL.key()));
+        return restoredUnsettled
+                || proposed.stream()
+                        .anyMatch(each -> each.is(Cause.WATCHER_CUT_OFF)
+                                || graph.explains(each.id().cause(), Condition.ROUND_STALL.key()));
     }
 
     /** A member that the previous agent saw fail had joined, and a guess is no better than what that agent could not explain. */
@@ -165,7 +177,10 @@ public final class CauseFinder {
         return subject != null
                 && hypothesis.cause().equals(Cause.MEMBER_NEVER_JOINED)
                 && !history.isRestored(new CauseId(Cause.MEMBER_NEVER_JOINED, subject))
-                && restored.causes().stream().anyMatch(cause -> cause.subjects().contains(subject));
+                && (restored.causes().stream()
+                                .anyMatch(cause -> cause.subjects().contains(subject))
+                        || (restoredUnsettled
+                                && restored.conditions().stream().anyMatch(each -> subject.equals(each.subject()))));
     }
 
     /** The hypotheses that hold and explain a firing condition (or, unless guessed, a pending one), and the self-explanatory conditions. */
@@ -222,14 +237,6 @@ public final class CauseFinder {
             return order > 0 ? first : second;
         }
         return first.reach().tentative() ? second.plus(first) : first.plus(second);
-    }
-
-    private void putPresentBeforeDormant(List<Candidate> ranking, Instant now) {
-        int end = ranking.size();
-        while (end > 0 && !history.needsAction(ranking.get(end - 1), now)) {
-            end--;
-        }
-        ranking.subList(0, end).sort(Comparator.comparing(Candidate::isDormant));
     }
 
     /** Starvation is inferred from timing. A refused port is direct evidence and outranks it. */

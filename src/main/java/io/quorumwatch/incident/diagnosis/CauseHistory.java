@@ -261,6 +261,14 @@ final class CauseHistory {
         return candidate.needsAction(file.runbook()) && (!candidate.reach().tentative() || isConfirmed(candidate, now));
     }
 
+    void putPresentBeforeDormant(List<Candidate> ranking, Instant now) {
+        int end = ranking.size();
+        while (end > 0 && !needsAction(ranking.get(end - 1), now)) {
+            end--;
+        }
+        ranking.subList(0, end).sort(Comparator.comparing(Candidate::isDormant));
+    }
+
     boolean isRestored(CauseId id) {
         EstablishedCause cause = established.get(id);
         return cause != null && cause.isRestored();

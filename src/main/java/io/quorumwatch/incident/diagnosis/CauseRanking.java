@@ -35,6 +35,13 @@ record CauseRanking(List<Candidate> candidates, Map<Topic, CauseId> explanations
                                 && candidate.id().subject().equals(other.step().member()));
     }
 
+    /** Whether it leads, or ranks only behind faults that have ended. */
+    boolean isFirstInLine(Candidate candidate) {
+        return leads(candidate)
+                || candidates.subList(0, candidates.indexOf(candidate)).stream()
+                        .allMatch(other -> other.status() == Candidate.Status.RECOVERED);
+    }
+
     /** Whether it ranks first, overall or for a condition. The same fault on several members ranks together. */
     boolean leads(Candidate candidate) {
         return Stream.concat(Stream.of(candidates.get(0).id()), explanations.values().stream())

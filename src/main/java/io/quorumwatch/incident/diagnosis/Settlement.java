@@ -2,15 +2,14 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Status;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,30 +40,20 @@ public final class Settlement {
     /** A little less than a first warning waits, so that the warning can name the cause. */
     public static final Duration PERIOD = Duration.ofSeconds(8);
 
-    /** Causes that are read from a port, an error response, a pod or the configuration, and not inferred from timing or lost peers. */
-    private static final Set<String> OBSERVED_DIRECTLY = Set.of(
-            Cause.MEMBER_STOPPED,
-            Cause.NO_MEMBERS,
-            Cause.WRONG_PROFILE,
-            Cause.WRONG_URL,
-            Cause.WRONG_SCHEME,
-            Cause.CREDENTIALS_REJECTED,
-            Cause.CLIENT_CERTIFICATE_REQUIRED,
-            Cause.SCRAPES_RATE_LIMITED,
-            Cause.METRICS_DISABLED,
-            "certificate-expired",
-            "certificate-untrusted",
-            "pod-oom-killed",
-            "pod-evicted",
-            "pod-pending");
-
     private final CaseFile file;
     private final CauseHistory history;
     private final Duration period;
-    private final Map<CauseId, Instant> proposedSince = new HashMap<>();
-    private final Map<CauseId, Instant> leadingSince = new HashMap<>();
+    private final Streaks present = new Streaks();
+    private final Streaks first = new Streaks();
+
+    /** The causes whose evidence has lasted for the period at some time, whatever their rank. */
+    private final Set<CauseId> lasting = new HashSet<>();
+
+    /** The causes that have been settled at some time. */
     private final Set<CauseId> named = new HashSet<>();
+
     private final Map<CauseId, Instant> endedAt = new HashMap<>();
+    private Set<CauseId> settled = Set.of();
     private Map<Topic, CauseId> explanations = Map.of();
     private boolean settling;
 
@@ -78,21 +67,13 @@ public final class Settlement {
     CauseRanking settle(CauseRanking proposal, List<Verdict> firing, Instant now) {
         Map<CauseId, Candidate> candidates = new LinkedHashMap<>();
         proposal.candidates().forEach(each -> candidates.put(each.id(), untilServing(each, now)));
-        track(proposedSince, proposal.candidates(), now);
-        track(
-                leadingSince,
-                proposal.candidates().stream().filter(proposal::leads).toList(),
-                now);
-        named.retainAll(candidates.keySet());
-        endedAt.keySet().retainAll(candidates.keySet());
-        Set<CauseId> settled = proposal.candidates().stream()
-                .filter(each -> isSettled(each, now))
+        track(proposal, now);
+        settled = proposal.candidates().stream()
+                .filter(each -> isSettled(each, proposal, now))
                 .map(Candidate::id)
                 .collect(Collectors.toSet());
         named.addAll(settled);
-        settling = leadingSince.keySet().stream()
-                .anyMatch(id -> !settled.contains(id) && !hasLasted(leadingSince, id, now));
-        explanations = explain(proposal, candidates, settled);
+        explanations = explain(proposal, candidates);
 
         List<Verdict> unexplained = firing.stream()
                 .filter(verdict -> CauseId.UNKNOWN.equals(explanations.get(verdict.topic())))
@@ -102,8 +83,7 @@ public final class Settlement {
         } else {
             candidates.put(CauseId.UNKNOWN, UnknownCause.of(file, unexplained));
         }
-        return new CauseRanking(
-                order(proposal, settled, now).stream().map(candidates::get).toList(), explanations);
+        return new CauseRanking(order(proposal, candidates, now), explanations);
     }
 
     /** Returns the causes for the resolved incident. If it was too short for any to settle, they are only alternatives. */
@@ -124,7 +104,7 @@ public final class Settlement {
 
     boolean allowsDisruptiveStep(Candidate candidate) {
         return period.isZero()
-                || (named.contains(candidate.id()) && !candidate.reach().tentative());
+                || (settled.contains(candidate.id()) && !candidate.reach().tentative());
     }
 
     /** When the member or cluster served again after the fault; null if it has not. */
@@ -138,77 +118,94 @@ public final class Settlement {
         return settling;
     }
 
-    private boolean isSettled(Candidate candidate, Instant now) {
-        CauseId id = candidate.id();
-        if (period.isZero()
-                || history.isRestored(id)
-                || (!candidate.is(Cause.UNKNOWN) && explanations.containsValue(id))) {
-            return true;
-        }
-        if (candidate.status().isPast() && named.contains(id)) {
-            return true;
-        }
-        // A restart is over at once. Any other fault whose evidence is gone before it has settled remains a guess.
-        if (candidate.status() == Status.RECOVERED && candidate.reach().happenedAt() == null) {
-            return false;
-        }
-        return hasLasted(leadingSince, id, now) || (leadingSince.containsKey(id) && hasDirectEvidence(candidate));
+    private void track(CauseRanking proposal, Instant now) {
+        List<Candidate> all = proposal.candidates();
+        Set<CauseId> ids = all.stream().map(Candidate::id).collect(Collectors.toSet());
+        present.update(all.stream().filter(each -> each.status() != Status.RECOVERED), now);
+        first.update(all.stream().filter(proposal::isFirstInLine), now);
+        ids.stream().filter(id -> present.hasLasted(id, period, now)).forEach(lasting::add);
+        lasting.retainAll(ids);
+        endedAt.keySet().retainAll(ids);
+        named.removeIf(id -> !ids.contains(id) && id.subject() != null && file.member(id.subject()) == null);
+        settling = all.stream().anyMatch(each -> proposal.leads(each) && !first.hasLasted(each.id(), period, now));
     }
 
-    private boolean hasDirectEvidence(Candidate candidate) {
-        CauseSpec spec = file.runbook().cause(candidate.id().cause());
-        if (spec == null) {
-            // The condition is its own cause. A warning can wait for a better explanation.
-            return candidate.is(Condition.CRASH_LOOP.key())
-                    || candidate.explained().stream()
-                            .anyMatch(verdict -> verdict.severity().pages());
+    private boolean isSettled(Candidate candidate, CauseRanking proposal, Instant now) {
+        CauseId id = candidate.id();
+        boolean stillNamed = settled.contains(id) && (explanations.containsValue(id) || candidate.isDormant());
+        if (period.isZero()
+                || history.isRestored(id)
+                || stillNamed
+                || (candidate.status().isPast() && named.contains(id))) {
+            return true;
         }
-        if (OBSERVED_DIRECTLY.contains(Objects.requireNonNullElse(spec.replaces(), spec.key()))) {
-            return candidate.status() == Status.ACTIVE;
+        // A restart is over at once. Any other fault that ends within the period remains a guess.
+        boolean brief = candidate.status() == Status.RECOVERED
+                && candidate.reach().happenedAt() == null
+                && !lasting.contains(id);
+        if (brief || !proposal.leads(candidate)) {
+            return false;
         }
-        if (candidate.is(Cause.MEMBER_RESTARTED)) {
-            return candidate.explained().stream()
-                    .anyMatch(verdict ->
-                            Objects.equals(verdict.subject(), candidate.id().subject()));
-        }
-        // A condition that proves its cause has outlasted its own pending period. Only shared symptoms have competing
-        // causes.
-        boolean proven =
-                candidate.explained().stream().anyMatch(verdict -> spec.when().contains(verdict.condition()));
-        boolean uncontested = spec.explains().stream().noneMatch(file.runbook()::isShared);
-        return candidate.is(Cause.PLANNED_WORK) || (candidate.isCertain() && (proven || uncontested));
+        boolean outlivedSuccessor =
+                named.contains(id) && !settled.isEmpty() && endedAt.keySet().containsAll(settled);
+        return settled.contains(id)
+                || outlivedSuccessor
+                || first.hasLasted(id, period, now)
+                || DirectEvidence.proves(candidate, file.runbook());
     }
 
     /** Gives each firing condition its best explanation if that is settled, or else its previous one if that still holds. */
-    private Map<Topic, CauseId> explain(
-            CauseRanking proposal, Map<CauseId, Candidate> candidates, Set<CauseId> settled) {
+    private Map<Topic, CauseId> explain(CauseRanking proposal, Map<CauseId, Candidate> candidates) {
         Map<Topic, CauseId> next = new TreeMap<>();
         proposal.explanations().forEach((topic, best) -> {
-            Candidate previous = candidates.get(explanations.get(topic));
-            CauseId meanwhile = previous != null && previous.explains(topic) ? previous.id() : CauseId.UNKNOWN;
-            next.put(topic, settled.contains(best) ? best : meanwhile);
+            // An older fault must not stand in for a new one, but may for a guess that has ended.
+            Stream<CauseId> others = endedAt.containsKey(best)
+                    ? candidates.keySet().stream()
+                    : Stream.ofNullable(explanations.get(topic));
+            next.put(
+                    topic,
+                    Stream.concat(Stream.of(best), others)
+                            .filter(id -> settled.contains(id)
+                                    && Objects.requireNonNull(candidates.get(id))
+                                            .explains(topic))
+                            .findFirst()
+                            .orElse(CauseId.UNKNOWN));
         });
         return next;
     }
 
     /** Keeps the proposed order. An unsettled cause leaves its place to what explains its conditions meanwhile. */
-    private Set<CauseId> order(CauseRanking proposal, Set<CauseId> settled, Instant now) {
-        Set<CauseId> order = new LinkedHashSet<>();
+    private List<Candidate> order(CauseRanking proposal, Map<CauseId, Candidate> candidates, Instant now) {
+        Set<CauseId> ids = new LinkedHashSet<>();
         for (Candidate candidate : proposal.candidates()) {
             if (settled.contains(candidate.id())) {
-                order.add(candidate.id());
+                ids.add(candidate.id());
             }
-            proposal.explainedBy(candidate).forEach(verdict -> order.add(explanations.get(verdict.topic())));
+            proposal.explainedBy(candidate).forEach(verdict -> ids.add(explanations.get(verdict.topic())));
         }
-        if (order.isEmpty()) {
-            order.add(CauseId.UNKNOWN);
+        if (ids.isEmpty()) {
+            ids.add(CauseId.UNKNOWN);
+        }
+        List<Candidate> order = ids.stream().map(candidates::get).collect(Collectors.toCollection(ArrayList::new));
+        history.putPresentBeforeDormant(order, now);
+        if (order.size() > 1 && !settled.contains(order.get(0).id()) && outranks(order.get(1), order.get(0))) {
+            Collections.swap(order, 0, 1);
         }
         proposal.candidates().stream()
-                .filter(each -> !each.status().isPast()
-                        && !each.explained().isEmpty()
-                        && hasLasted(proposedSince, each.id(), now))
-                .forEach(each -> order.add(each.id()));
+                .filter(each -> !ids.contains(each.id())
+                        && !each.is(Cause.UNKNOWN)
+                        && !each.status().isPast())
+                .filter(each -> !each.explained().isEmpty() && lasting.contains(each.id()))
+                .forEach(order::add);
         return order;
+    }
+
+    /** A present cause keeps the first place until another has settled, unless something more severe is observed. */
+    private boolean outranks(Candidate cause, Candidate observation) {
+        EstablishedCause known = history.get(cause.id());
+        return known != null
+                && cause.status() != Status.RECOVERED
+                && known.weight() >= new CauseGraph(file).weight(observation.explained());
     }
 
     /** Keeps a fault open whose evidence is gone, until there is service again. */
@@ -223,16 +220,5 @@ public final class Settlement {
         }
         endedAt.putIfAbsent(candidate.id(), now);
         return candidate;
-    }
-
-    private static void track(Map<CauseId, Instant> since, List<Candidate> present, Instant now) {
-        Set<CauseId> ids = present.stream().map(Candidate::id).collect(Collectors.toSet());
-        since.keySet().retainAll(ids);
-        ids.forEach(id -> since.merge(id, now, Instants::earlier));
-    }
-
-    private boolean hasLasted(Map<CauseId, Instant> since, CauseId id, Instant now) {
-        Instant start = since.get(id);
-        return start != null && !now.isBefore(start.plus(period));
     }
 }

@@ -361,7 +361,7 @@ remedies:
         - &host >-
           Run `ping -c 3 {host}`. If there is no reply, the host is off or rebooting, so check its console. If it replies, {member} may be
           starting: check that it runs, and read the end of its log.
-    - step: ["{member} is still not responding.", *host]
+    - step: ["{member} is still not responding.", *host, A rejected peer certificate can keep it from starting.]
   unknown.not-serving:
     - if: [detail.reason=cut-off]
       step: Check the network between {member} and {leader-name} in both directions (ping, firewall rules, peer certificates).

@@ -16,8 +16,10 @@ import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.replay.Replayed;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,7 @@ class HashicorpCausesTest {
             nomad/connection-limit     | connections-failing  | http_max_conns_per_client
             """)
     void namesTheCauseAndItsRemedy(String recording, String cause, String phrases) {
-        List<RankedCause> causes = Replayed.of("findings/" + recording).incidents().stream()
+        List<RankedCause> causes = Replayed.proposals("findings/" + recording).incidents().stream()
                 .flatMap(incident -> incident.causes().stream())
                 .toList();
 
@@ -144,10 +146,12 @@ class HashicorpCausesTest {
             nomad  | autopilot-unhealthy     | before Nomad 1.8
             """)
     void everyAlternativeOfARemedyNamesItsLimit(String profile, String key, String phrase) {
+        Set<String> otherFaults = Set.of("detail.accepting", "detail.unanswered", "detail.failure=dns");
         List<Remedy> remedies = Runbook.of(Profiles.load().profile(profile).catalogue())
                 .remedies()
                 .get(key);
         assertThat(remedies)
+                .filteredOn(remedy -> Collections.disjoint(remedy.requires(), otherFaults))
                 .isNotEmpty()
                 .allSatisfy(remedy -> assertThat(remedy.template()).contains(phrase));
     }

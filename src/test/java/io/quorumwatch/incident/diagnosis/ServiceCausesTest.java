@@ -47,15 +47,16 @@ class ServiceCausesTest {
             """)
     void namesTheCauseOnRealServers(String recording, int second, String cause, String step) {
         RankedCause first =
-                Replayed.of("findings/" + recording).incidentAt(second).firstCause();
+                Replayed.proposals("findings/" + recording).incidentAt(second).firstCause();
         assertThat(first.cause()).isEqualTo(cause);
         assertThat(first.next()).contains(step);
     }
 
     @Test
     void standbysThatWaitForTheirBackendAreNotRestarted() {
-        List<RankedCause> causes =
-                Replayed.of("findings/vault/backend-hangs").incidentAt(70).causes();
+        List<RankedCause> causes = Replayed.proposals("findings/vault/backend-hangs")
+                .incidentAt(70)
+                .causes();
         assertThat(causes).extracting(RankedCause::cause).contains("storage-failing");
         assertThat(causes)
                 .noneMatch(cause ->
@@ -64,7 +65,7 @@ class ServiceCausesTest {
 
     @Test
     void aStandaloneServerIsNotTakenForAnUnmonitoredVoter() {
-        assertThat(Replayed.of("findings/zookeeper/all-standalone").incidents().stream()
+        assertThat(Replayed.proposals("findings/zookeeper/all-standalone").incidents().stream()
                         .flatMap(incident -> incident.causes().stream()))
                 .extracting(RankedCause::cause)
                 .contains("split-brain")
@@ -91,7 +92,8 @@ class ServiceCausesTest {
 
     @Test
     void theFirstInterruptionOfAFlappingLinkProvesNoOtherCause() {
-        assertThat(Replayed.of("lab/flapping-follower").incidents().stream().map(Incident::firstCause))
+        assertThat(Replayed.proposals("lab/flapping-follower").incidents().stream()
+                        .map(Incident::firstCause))
                 .filteredOn(cause -> cause.likelihood() == VERY_LIKELY)
                 .extracting(RankedCause::cause)
                 .containsOnly("link-flapping");
@@ -99,7 +101,7 @@ class ServiceCausesTest {
 
     @Test
     void aPendingFaultRanksAboveThoseThatHaveEnded() {
-        Replayed run = Replayed.of("findings/patroni/recovered-cause-first");
+        Replayed run = Replayed.proposals("findings/patroni/recovered-cause-first");
         RankedCause first = run.incidentAt(run.secondOf(Instant.parse("2026-12-26T09:51:00Z")))
                 .firstCause();
         assertThat(first.cause()).isEqualTo("replica-not-streaming");

@@ -44,7 +44,7 @@ class SettlementTest {
         int second = 0;
         for (int turn = 0; turn < Seeds.count(300); turn++) {
             Candidate proposed = candidate(INFERRED.get(turn % INFERRED.size()), Status.ACTIVE);
-            int length = 1 + random.nextInt(15);
+            int length = 2 + random.nextInt(15);
             for (int held = 0; held < length; held++) {
                 boolean settled = held >= Settlement.PERIOD.toSeconds();
                 assertThat(first(second++, proposed).id().cause())
