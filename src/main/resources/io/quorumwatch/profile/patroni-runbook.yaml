@@ -51,7 +51,8 @@ causes:
     explains: [crash-loop, connectivity, leadership, progress]
     remedy: >-
       Run `patronictl list` to see the state of {member}. Unless it is being created, read the Patroni and PostgreSQL logs on {host} and check
-      the free space with `df`. Patroni does not start PostgreSQL while the cluster is paused.
+      the free space with `df`. If the list says "Maintenance mode: on", the cluster is paused, and Patroni neither starts PostgreSQL nor fails
+      over. Run `patronictl resume` once the maintenance allows it.
   replica-not-streaming:
     summary: A replica or standby leader has no replication connection to its primary.
     when: [replica-not-streaming]

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -22,10 +23,14 @@ record CauseRanking(List<Candidate> candidates, Map<Topic, CauseId> explanations
                 .toList();
     }
 
-    /** Whether it explains nothing best, or is an earlier stage of a fault that ranks above it on the same member. */
+    /** Whether it explains nothing best without being a certain fault of its own, or is an earlier stage of a fault that ranks above it on the same member. */
     boolean isAlternative(Candidate candidate) {
         if (!candidate.status().isPast()) {
-            return !leads(candidate);
+            boolean secondFault = candidate.isCertain()
+                    && candidates.subList(0, candidates.indexOf(candidate)).stream()
+                            .noneMatch(other -> Objects.equals(
+                                    other.id().subject(), candidate.id().subject()));
+            return !leads(candidate) && !secondFault;
         }
         return candidate.status() != Candidate.Status.RECOVERED
                 && candidates.subList(0, candidates.indexOf(candidate)).stream()

@@ -33,7 +33,7 @@ final class DirectEvidence {
         CauseSpec spec = runbook.cause(candidate.id().cause());
         if (spec == null) {
             // The condition is its own cause. A warning can wait for a better explanation.
-            return candidate.is(Condition.CRASH_LOOP.key())
+            return (candidate.is(Condition.CRASH_LOOP.key()) && candidate.isCertain())
                     || candidate.explained().stream()
                             .anyMatch(verdict -> verdict.severity().pages());
         }

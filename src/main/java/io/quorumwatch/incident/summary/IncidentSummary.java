@@ -15,6 +15,7 @@ import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.incident.diagnosis.Cause;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,10 +43,11 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         return sentences.filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining(" "));
     }
 
-    /** Returns the step for each present cause that the text names. */
+    /** Returns the step for each present cause that the text names. Harmless steps come first: a disruptive one may need them done. */
     public String nextSteps() {
 
         return Stream.concat(Stream.of(cause()), presentCauses().stream())
+                .sorted(Comparator.comparing(RankedCause::disruptive))
                 .map(RankedCause::next)
                 .distinct()
                 .collect(Collectors.joining("\n"));
@@ -229,7 +231,10 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         if (impact == null || plan == null) {
             return false;
         }
-        if (key.equals(Condition.QUORUM_MARGIN.key()) && impact.service() != Service.SERVING) {
+        if (key.equals(Condition.QUORUM_MARGIN.key())
+                && (impact.service() != Service.SERVING
+                        || (incident.causeOf(condition).recovered()
+                                && impact.members().isEmpty()))) {
             return true;
         }
         return condition.recovering() || (impact.service() == Service.SERVING && HealthPolicy.explainsService(key));

@@ -3,6 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Durations;
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
@@ -12,6 +13,7 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Status;
+import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.replay.Replayed;
 import io.quorumwatch.testing.Seeds;
 import java.time.Instant;
@@ -90,6 +92,26 @@ class SettlementTest {
             assertThat(incident.impact().members()).containsKey(member);
             assertThat(incident.causes()).noneMatch(RankedCause::recovered);
         }
+    }
+
+    @Test
+    void aCrashInAPausedClusterPagesAndSaysHowToResume() {
+        assertThat(Replayed.of("findings/patroni/paused-then-crash").incidents())
+                .filteredOn(incident -> incident.severity().pages())
+                .first()
+                .satisfies(page -> {
+                    assertThat(page.impact().service()).isEqualTo(Impact.Service.NOT_SERVING);
+                    assertThat(page.firstCause().next()).contains("patronictl resume");
+                });
+    }
+
+    @Test
+    void aSecondCertainFaultIsPartOfTheOutagesMessage() {
+        assertThat(Replayed.of("findings/etcd/unstarted-voter").incidents())
+                .filteredOn(incident -> incident.severity().pages())
+                .first()
+                .satisfies(page -> assertThat(new IncidentSummary(page, null).text())
+                        .contains("m1 has stopped", "a newly added voter is not running"));
     }
 
     @Test
