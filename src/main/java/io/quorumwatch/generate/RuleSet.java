@@ -79,7 +79,8 @@ record RuleSet(List<String> names, WatchPlan plan) {
         if (page == null) {
             return "warning " + warning;
         }
-        if (warning == null) {
+        // A rule has one threshold, so with equal periods it never warns first.
+        if (warning == null || (warning.equals(page) && plan.catalogue().rule(key) != null)) {
             return highest + " " + page;
         }
         return warning.equals(page)
