@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.time.Instants;
@@ -140,6 +141,9 @@ final class ConditionTimeline {
         if (trueSince == null || trueSince.isAfter(now)) {
             trueSince = Instants.earlier(now, trueFrom);
         }
+        if (wasTrueWhileUnseen(now)) {
+            hiddenSince = null;
+        }
         endHiding(now);
         Severity level = level(now, trueSince.plus(hiddenFor), atMost, doubt);
         if (fired && (level == null || (level.compareTo(severity) < 0 && !condition.growsQuieter()))) {
@@ -232,6 +236,13 @@ final class ConditionTimeline {
             return current.starting() ? unseen(now, UnknownReason.BOOTING, false) : seenFalse(now);
         }
         return unseen(now, UnknownReason.NO_SIGNAL, false);
+    }
+
+    /** An overloaded agent sees a cluster only in glimpses. Without a leader before and after a brief gap, it did not serve in between. */
+    private boolean wasTrueWhileUnseen(Instant now) {
+        return condition == Condition.LEADER_ABSENT
+                && reason.equals(UnknownReason.MAJORITY_UNSEEN.word())
+                && isHiddenForLessThan(BRIEF_FAILURE, now);
     }
 
     private boolean isRecovering() {
