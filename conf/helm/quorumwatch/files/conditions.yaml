@@ -19,8 +19,9 @@ etcd: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-mi
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, member-unstable, message-invalid, cross-safety-violated, message-undeclared,
   message-unverified, messages-unread, finality-violated, chain-stalled, watcher-blind,
-  cluster-not-ready, node-behind, safe-message-unverified, nodes-disagree, blocks-unchecked,
-  transactions-missing, safe-head-stale, finalized-head-stale, rpc-rate-limited, checkpoint-failing]
+  cluster-not-ready, node-behind, endpoint-inconsistent, safe-message-unverified,
+  nodes-disagree, blocks-unchecked, transactions-missing, safe-head-stale, finalized-head-stale,
+  rpc-rate-limited, checkpoint-failing]
 mosaik: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, commit-frozen, no-serving-member, member-not-serving,
@@ -51,8 +52,9 @@ patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, bond-m
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, member-lagging,
   catch-up-stuck, no-serving-member, member-not-serving, member-down, connections-failing,
   client-check-failing, certificate-expiring, member-unstable, crash-loop, watcher-blind,
-  cluster-not-ready, postgres-stopped, primary-without-lock, promotion-stuck, dcs-unreachable,
-  patroni-stuck, sync-standby-missing, replica-not-streaming, replay-behind, failover-paused]
+  cluster-not-ready, postgres-stopped, postgres-state-unknown, primary-without-lock,
+  promotion-stuck, dcs-unreachable, patroni-stuck, sync-standby-missing, replica-not-streaming,
+  replay-behind, failover-paused]
 vault: [leader-absent, leader-multiple, leader-churn, bond-missing, partition, bond-flapping,
   quorum-lost, quorum-margin, voter-unwatched, history-rewritten, history-diverging,
   member-lagging, catch-up-stuck, fsync-slow, no-serving-member, member-not-serving,

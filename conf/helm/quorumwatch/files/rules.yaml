@@ -429,6 +429,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: more than one node reports being the Elector{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Two or more nodes report being the Elector, and each may choose a different Primary. Check that all nodes use the same bucket and prefix, that their clocks agree and that they reach each other on the election port. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchEndpointInconsistent
+        expr: quorumwatch:condition_firing:alerting{condition="endpoint-inconsistent"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node returns older blocks than it did before{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'Its latest block went back by more than 30. A backend behind its load balancer lags, or the node was rewound. This text quotes default thresholds; the cluster''s may differ. If the node is a load balancer, compare eth_blockNumber on its backends and take the lagging one out, or give the agent each node''s own address. If it is one node, it was rewound: check that it is catching up. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchEscalation
         expr: quorumwatch:condition_firing:alerting{condition="escalation"}
         labels:
@@ -842,13 +849,20 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: network latency between members is high{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The 99th percentile of the round-trip time to a peer is above 0.15 s. This text quotes default thresholds; the cluster's may differ. Check for packet loss and full queues between the member and its peers (`mtr`, `ss -ti`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchPostgresStateUnknown
+        expr: quorumwatch:condition_firing:alerting{condition="postgres-state-unknown"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Patroni on the node cannot query PostgreSQL{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: PostgreSQL is running, but Patroni reports its state as unknown. A failover or switchover may not work. This text quotes default thresholds; the cluster's may differ. Read the Patroni log on the node's host, which says why its query fails. Check `postgresql.authentication.superuser` in its configuration, pg_hba.conf and the free connection slots. PostgreSQL is running, so do not restart it. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchPostgresStopped
         expr: quorumwatch:condition_firing:alerting{condition="postgres-stopped"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: PostgreSQL is not running on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup. This text quotes default thresholds; the cluster's may differ. Run `patronictl list` to see the state of the node. Unless it is being created, read the Patroni and PostgreSQL logs on the node's host and check the free space with `df`. Patroni does not start PostgreSQL while the cluster is paused. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: 'Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup. This text quotes default thresholds; the cluster''s may differ. Run `patronictl list` to see the state of the node. Unless it is being created, read the Patroni and PostgreSQL logs on the node''s host and check the free space with `df`. If the list says "Maintenance mode: on", the cluster is paused, and Patroni neither starts PostgreSQL nor fails over. Run `patronictl resume` once the maintenance allows it. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchPrimaryElectionSlow
         expr: quorumwatch:condition_firing:alerting{condition="primary-election-slow"}
         labels:

@@ -117,12 +117,16 @@ class IncidentRoutesVertxTest {
         Incident incident = says(stall());
         JsonObject shown = site.json(PATH + "/" + incident.id());
         assertThat(shown.getJsonObject("impact").remove("summary")).isEqualTo("acme may not be serving.");
+        assertThat(shown.remove("summary"))
+                .isEqualTo("acme may not be serving: round-stall. The cause is not known yet.");
         assertThat(shown).isEqualTo(new JsonObject(JsonForm.of(incident)));
         assertThat(shown.getString("kind")).isEqualTo("incident");
         assertThat(shown.getJsonArray("causes").getJsonObject(0).getString("cause"))
                 .isEqualTo("unknown");
         Incident resolved = says(flows());
-        assertThat(site.json(PATH + "/" + incident.id())).isEqualTo(new JsonObject(JsonForm.of(resolved)));
+        assertThat(site.json(PATH + "/" + incident.id()))
+                .isEqualTo(new JsonObject(JsonForm.of(resolved))
+                        .put("summary", "acme has recovered. It was degraded for 1 s. The alert was: round-stall."));
     }
 
     @Test
