@@ -303,3 +303,15 @@ remedies:
   disk-slow: Run `iostat -x 1 5` on {host} and check for other writers. Consider a dedicated disk for the WAL of {member} (--wal-dir).
   no-serving-member: &serving Run `etcdctl endpoint health --cluster` and `etcdctl alarm list` to see why the members fail requests.
   no-serving-member.first: *serving
+
+headlines:
+  client-overload: "{subjects} {is} overloaded by expensive requests"
+  database-full: the database {has} reached its quota
+  data-corrupted: etcd's consistency check {has} failed
+  revision-diverged: the {term:members} {are} holding different data
+  apply-stalled: "{subjects} {is} not applying committed entries"
+  snapshot-in-transfer: "{subjects} {is} catching up from a snapshot"
+  cluster-reset: one {term:member} {has} restarted as a new {term:cluster}
+  cluster-id-mismatch: "{subjects} {has} failed to join, perhaps because of another cluster id"
+  entries-not-arriving: entries {are} not reaching {subjects}
+  peer-certificate-invalid: the peer certificate of {subjects} {is} invalid

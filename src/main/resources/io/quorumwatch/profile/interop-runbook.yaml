@@ -62,3 +62,7 @@ remedies:
   rpc-rate-limited: "Raise the provider's quota for {member}, use your own node, or increase poll-every."
   checkpoint-failing: "Find the checkpoint_write_failed or checkpoint_unreadable event in the agent's log, and check the space and permissions of agent.journal-directory."
   member-unready: "Check that {member} is running with the eth API enabled. {inspect}."
+
+headlines:
+  message-invalid: a chain {has} executed an invalid cross-chain message
+  endpoint-inconsistent: "{subjects} {is} returning outdated blocks"

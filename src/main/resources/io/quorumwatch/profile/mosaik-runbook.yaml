@@ -92,3 +92,6 @@ remedies:
   discovery-slow: Check that {member} reaches its relay and the DHT, or give it an explicit bootstrap peer.
   catalog-shift: >-
     Check whether other services have joined or left the universe. If none did, check the relays and bootstrap peers of {member}.
+
+headlines:
+  attestation-expired: the ticket of {subjects} {has} expired

@@ -252,3 +252,13 @@ remedies:
   elector-absent: Check that the nodes can read and write the lease leader/elector.json in object storage.
   elector-multiple: >-
     Check that all nodes use the same bucket and prefix, that their clocks agree and that they reach each other on the election port.
+
+headlines:
+  object-storage-failing: writes to object storage {are} failing
+  object-storage-slow: writes to object storage {are} slow
+  object-storage-behind: committed records {are} reaching object storage too slowly
+  object-storage-reads-failing: reads from object storage {are} failing
+  sync-writes-late: object storage {is} too slow for synchronous writes
+  node-self-degraded: "{subjects} {is} marked as degraded"
+  replica-data-gap: "{subjects} {is} missing records"
+  loading-stuck: "{subjects} {is} stuck loading"

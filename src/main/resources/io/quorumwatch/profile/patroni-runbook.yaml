@@ -107,3 +107,12 @@ remedies:
     Run `patronictl list` to see which replicas are missing, not streaming or tagged nofailover, and make one available before any other work.
   quorum-margin.first: *margin
   member-never-joined: Check that `scope`, `namespace` and the DCS settings of {member} are the same as those of the other nodes.
+
+headlines:
+  postgres-stopped: PostgreSQL {has} stopped on {subjects}
+  promotion-stuck: the promotion of {subjects} {is} stuck
+  dcs-unreachable: "{subjects} {cannot} reach the DCS"
+  dcs-unreachable.cluster: Patroni {cannot} reach its DCS
+  replica-not-streaming: "{subjects} {is} not streaming from the primary"
+  sync-standby-missing: commits {are} waiting for a synchronous standby
+  postgres-state-unknown: Patroni {cannot} query PostgreSQL on {subjects}

@@ -107,3 +107,9 @@ remedies:
   quorum-lost.first: >-
     Run `vault status` against each node, then start and unseal the missing ones with their data. Recovery with peers.json can lose writes,
     so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+
+headlines:
+  metrics-disabled: "{subjects} {is} refusing requests for metrics"
+  audit-slow: an audit device of {subjects} {is} slow or blocked
+  storage-failing: Vault {cannot} use its storage backend
+  requests-stuck: requests {are} piling up on {subjects}

@@ -151,3 +151,10 @@ remedies:
   traffic-outside-baseline: >-
     Check that the parameters broadcast-bytes and expected-clients match the deployment, then check which peers exchange the extra traffic
     with {member}.
+
+headlines:
+  aggregator-stopped: the aggregator {has} stopped
+  aggregate-missing: no aggregate {is} reaching the committee
+  clients-absent: too few clients {are} taking part in rounds
+  participants-dropped: many clients {are} no longer taking part in rounds
+  partial-missing: "{subjects} {is} submitting no partials"

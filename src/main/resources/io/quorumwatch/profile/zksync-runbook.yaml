@@ -91,3 +91,10 @@ remedies:
       step: ["{member} reports: {detail.says}.", *stalled]
     - *stalled
   node-rolled-back: "Ask the chain's operator whether blocks were reverted. Check that {member} syncs again, and re-index anything that read the reverted blocks."
+
+headlines:
+  member-unready: a component of {subjects} {is} not running
+  node-data-outdated: "{subjects} went back to older data"
+  main-node-unreachable: the main node {is} unreachable
+  blocks-stopped: the chain {is} producing no blocks
+  sync-behind: "{subjects} {is} falling behind the chain"

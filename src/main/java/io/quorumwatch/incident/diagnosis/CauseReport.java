@@ -149,7 +149,7 @@ final class CauseReport {
                     .sorted()
                     .toList();
             NextStep next = steps.apply(group);
-            String headline = Headlines.of(file, key.cause(), subjects, key.phase());
+            String headline = Headlines.of(file.plan().catalogue()).render(file, key.cause(), subjects, key.phase());
             if (headline != null && key.likelihood() == Likelihood.POSSIBLE) {
                 headline = "it seems that " + headline;
             }

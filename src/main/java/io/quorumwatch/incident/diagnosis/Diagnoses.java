@@ -49,6 +49,7 @@ public final class Diagnoses {
     /** Parses the profile's runbook and loads its diagnoses; throws {@link ProfileNode.Invalid} if either is invalid. */
     public static void validate(Catalogue catalogue) {
         var unusedRunbook = Runbook.of(catalogue);
+        var unusedHeadlines = Headlines.of(catalogue);
         var unusedDiagnoses = of(catalogue);
     }
 

@@ -1,10 +1,12 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Prose;
 import io.quorumwatch.catalogue.Texts;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.incident.diagnosis.Candidate.Status;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** States a cause as part of a sentence, such as "etcd-1 and etcd-2 have stopped". A cause without a template uses its summary. */
 final class Headlines {
 
-    private static final Map<String, String> TEMPLATES = Texts.load("runbook/headlines.yaml");
+    private static final Map<String, String> SHARED = Texts.load("runbook/headlines.yaml");
     private static final String SUBJECTS = "{subjects}";
 
     /** How far the fault has got. */
@@ -30,15 +32,27 @@ final class Headlines {
         }
     }
 
-    private Headlines() {}
+    private final Map<String, String> templates = new HashMap<>(SHARED);
+
+    private Headlines(Catalogue catalogue) {
+        catalogue
+                .runbook()
+                .forEach(file ->
+                        file.get("headlines").entries().forEach((cause, text) -> templates.put(cause, text.text())));
+    }
+
+    static Headlines of(Catalogue catalogue) {
+        return catalogue.parsed(Headlines.class, Headlines::new);
+    }
 
     /** Returns null for the cause {@code unknown}. */
-    static @Nullable String of(CaseFile file, String cause, List<String> subjects, Phase phase) {
+    @Nullable
+    String render(CaseFile file, String cause, List<String> subjects, Phase phase) {
         if (cause.equals(Cause.UNKNOWN)) {
             return null;
         }
-        String template = TEMPLATES.get(
-                subjects.isEmpty() && TEMPLATES.containsKey(cause + ".cluster") ? cause + ".cluster" : cause);
+        String template = templates.get(
+                subjects.isEmpty() && templates.containsKey(cause + ".cluster") ? cause + ".cluster" : cause);
         if (template == null || (subjects.isEmpty() && template.contains(SUBJECTS))) {
             return Prose.about(summary(file, cause, subjects), subjects);
         }

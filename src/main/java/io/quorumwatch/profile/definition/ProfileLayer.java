@@ -48,6 +48,7 @@ public record ProfileLayer(
                 "causes",
                 "remedies",
                 "diagnoses",
+                "headlines",
                 "symptoms",
                 "restarts",
                 "restart-advice");
