@@ -14,6 +14,15 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 class InteropRecordingsTest {
 
+    /** The only node is killed, and returns with an old head at second 25. */
+    @Test
+    void aNodeThatRestartsFarBehindStallsItsChainAndPages() {
+        Replayed replay = Replayed.of("findings/interop/stall-after-kill");
+
+        assertThat(replay.healthBetween(27, 90)).containsOnly(HealthStatus.NOT_READY);
+        assertThat(replay.incidentAt(90).severity()).isEqualTo(Severity.PAGE);
+    }
+
     /** The second node gets no blocks from 19:53:32 to 19:56:42. Later scrapes lack responses that were too large to record. */
     @Test
     void aStalledSpareIsOnlyAWarning() {

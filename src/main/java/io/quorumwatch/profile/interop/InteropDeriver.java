@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.interop;
 
 import io.quorumwatch.bus.DetailBoard;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
@@ -8,6 +9,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.Deriver;
+import io.quorumwatch.profile.reading.Deriver.Derivation;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
 import io.quorumwatch.source.exposition.Page;
@@ -208,6 +210,9 @@ public final class InteropDeriver implements Deriver, RpcSession {
     @Override
     public void scrapeFailed(Look look) {
         ChainFollower chain = set.chains.get(look.member().name());
+        if (look.failure() == ScrapeFailure.REFUSED) {
+            chain.recentHeads.restarted();
+        }
         details.put(
                 chain.member, new ChainSummary(chain, look.answeredAt().getEpochSecond()).details(set.chains.labels()));
     }

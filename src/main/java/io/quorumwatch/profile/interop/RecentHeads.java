@@ -25,6 +25,11 @@ final class RecentHeads {
         }
     }
 
+    /** An endpoint that refused connections has restarted, so its next head is its own, however old. */
+    void restarted() {
+        newest = null;
+    }
+
     @Nullable
     Block newest() {
         return newest;
