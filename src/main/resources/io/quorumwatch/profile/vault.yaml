@@ -59,6 +59,8 @@ signals:
     - {request: leader, field: /leader_address, how: present, zero-is-absent: true}
     # A listener with redact_addresses empties that address, so an empty one says nothing about a standby.
     - {request: leader, query: "is_self || ((!ha_enabled || null) && `0`)"}
+    # From 1.19 on, a standby that has a leader reports its connection, even with that setting.
+    - {request: health, query: "((standby && removed_from_cluster == `false`) || null) && `0`"}
   # A sealed node does not take part in Raft, and one that cannot read its storage shows nothing about its network.
   in-group: [{request: leader, query: "errors && `0`"}, {request: health, field: /sealed, equals: false}]
   initialized: [{request: health, field: /initialized}]
