@@ -179,8 +179,14 @@ class IncidentPromisesTest {
         ClusterSnapshot cluster = ledger.snapshot(incident.at());
         for (String member : cluster.members().keySet()) {
             for (RankedCause cause : incident.causes()) {
-                // Fencing must not wait for restart advice.
-                if (incident.causes().stream().noneMatch(each -> each.cause().equals("split-brain"))
+                // Fencing must not wait for restart advice, and neither must replacing a member that never gets to
+                // serve.
+                boolean neverServes = cause.cause().equals("crash-loop")
+                        && incident.impact() != null
+                        && incident.impact().members().containsKey(member);
+                if (!neverServes
+                        && incident.causes().stream()
+                                .noneMatch(each -> each.cause().equals("split-brain"))
                         && RestartWording.stops(cause.next(), member)
                         && !RestartAdvice.of(cluster, member, incident.at()).safe()) {
                     assertThat(cause.next())

@@ -256,8 +256,8 @@ remedies:
     Find member {detail.id} with `etcdctl member list`, start it if it is down, and make sure that the agent's configuration or discovery
     lists it.
   crash-loop.failed-starts:
+    # It stops a member that never gets to serve, so restart advice does not apply.
     - if: [healthy-majority]
-      restarts: member
       backup: >-
         {log:no space left|tocommit|already been bootstrapped|panic|fatal}. For "no space left on device", free space on its disk (`df`); it
         then starts with its data. Only "tocommit is out of range" or "has already been bootstrapped" means that its data is gone; fix any

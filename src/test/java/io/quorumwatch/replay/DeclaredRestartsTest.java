@@ -90,12 +90,14 @@ class DeclaredRestartsTest {
                         }
                     }));
         }
-        // These stop  a learner, a former primary that must be fenced, and a node that is no
+        // These stop a member that never serves,  a learner, a former primary that must be fenced, and a node that is
+        // no
         // longer a member.
         // The side of a split brain that must stop is fenced too.
         assertThat(exempt)
                 .filteredOn(key -> !key.matches(".* split-brain(\\.stopped)?"))
                 .containsExactly(
+                        "etcd crash-loop.failed-starts",
                         "etcd database-fragmented",
                         "patroni leader-multiple.first",
                         "patroni split-brain-risk.note",

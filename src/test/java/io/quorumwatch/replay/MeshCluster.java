@@ -36,6 +36,7 @@ final class MeshCluster {
                 "clusters: [{name: kv, profile: etcd, members: [" + configured + "]}]",
                 START,
                 profile -> FamilyFilter.NONE);
+        watch.showProposals();
     }
 
     /** The links that can fail without stopping replication, in random order. */

@@ -35,7 +35,7 @@ member-never-joined: "{subjects} {has} failed to join"
 member-not-rejoined: "{subjects} restarted and {cannot} rejoin"
 file-descriptors-exhausted: "{subjects} {is} out of file descriptors"
 member-unstable: "{subjects} {is} failing repeatedly"
-crash-loop: "{subjects} {has} restarted more than once"
+crash-loop: "{subjects} {has} restarted repeatedly"
 pod-oom-killed: "{subjects} ran out of memory"
 pod-evicted: the kubelet {has} evicted {subjects}
 pod-pending: the pod of {subjects} {cannot} start

@@ -13,7 +13,6 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Status;
-import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.replay.Replayed;
 import io.quorumwatch.testing.Seeds;
 import java.time.Instant;
@@ -106,12 +105,21 @@ class SettlementTest {
     }
 
     @Test
-    void aSecondCertainFaultIsPartOfTheOutagesMessage() {
-        assertThat(Replayed.of("findings/etcd/unstarted-voter").incidents())
-                .filteredOn(incident -> incident.severity().pages())
-                .first()
-                .satisfies(page -> assertThat(new IncidentSummary(page, null).text())
-                        .contains("m1 has stopped", "a newly added voter is not running"));
+    void aSecondCertainFaultIsNoMereAlternative() {
+        Candidate stopped = candidate(Cause.MEMBER_STOPPED, Status.ACTIVE);
+        Candidate frozen = candidate(Cause.MEMBER_FROZEN, Status.ACTIVE);
+        Candidate unstarted = new Candidate(
+                new CauseId("voter-not-started", null),
+                Status.ACTIVE,
+                Likelihood.VERY_LIKELY,
+                stopped.evidence(),
+                stopped.step(),
+                firing,
+                Hypothesis.Reach.ALL);
+        CauseRanking ranking = new CauseRanking(
+                List.of(stopped, unstarted, frozen), Map.of(firing.get(0).topic(), stopped.id()));
+
+        assertThat(ranking.candidates()).filteredOn(ranking::isAlternative).containsExactly(frozen);
     }
 
     @Test
