@@ -10,6 +10,7 @@ import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ProfileFiles;
+import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.profile.Profiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,7 +117,7 @@ class UserRunbookTest {
                 .results()
                 .map(match -> match.group(1))
                 .toList();
-        assertThat(examples).hasSize(3);
+        assertThat(examples).hasSize(4);
         Case.of(load(examples.get(0)), 3)
                 .firesFor("m2", "fsync-slow")
                 .ranking()
@@ -127,7 +128,11 @@ class UserRunbookTest {
                 .advises(
                         "revision-diverged",
                         "from m1. Continue only if the backup succeeded, and stop at any unexpected error. Replace the volume of m2.");
-        assertThat(Runbook.of(load(examples.get(2))).isSharedWith("database-growing", "learner"))
+        CaseFile throttled = Case.of(load(examples.get(2)), 3).file();
+        assertThat(Headlines.of(throttled.plan().catalogue())
+                        .render(throttled, "disk-slow", List.of("m2"), Headlines.Phase.ENDED))
+                .isEqualTo("the volume of m2 was throttled");
+        assertThat(Runbook.of(load(examples.get(3))).isSharedWith("database-growing", "learner"))
                 .isTrue();
     }
 
