@@ -144,7 +144,7 @@ final class AlertTable {
             delivery.revisedNanos = nanos.getAsLong();
         } else if (!delivery.isPending()
                 && !next.resolved()
-                && delivery.alert.news().waits().isEmpty()
+                && (next.severity().pages() || delivery.alert.news().waits().isEmpty())
                 && receipts.contradict(delivery.alert, incident)) {
             next = next.revised(incident.at());
         } else if (next.equals(delivery.alert)) {
