@@ -20,7 +20,7 @@ quick_programs='etcd:etcd-server etcdctl:etcd-client'
 test_programs="$quick_programs prometheus:prometheus promtool:prometheus logrotate:logrotate
   prometheus-alertmanager:prometheus-alertmanager amtool:prometheus-alertmanager
   systemd-journal-remote:systemd-journal-remote systemd-journal-gatewayd:systemd-journal-remote
-  journalctl:systemd systemd-socket-activate:systemd shellcheck:shellcheck pgbouncer:pgbouncer"
+  journalctl:systemd systemd-socket-activate:systemd shellcheck:shellcheck pgbouncer:pgbouncer haproxy:haproxy"
 
 # Those that come from npm, each with the package that holds the program itself for this kind of machine.
 # shellcheck disable=SC2034 # read by others
@@ -30,9 +30,9 @@ npm_programs="anvil:@foundry-rs/anvil-$(uname -s | tr 'A-Z' 'a-z')-$(uname -m | 
 # shellcheck disable=SC2034 # read by others
 conda_programs='helm:kubernetes-helm kubectl:kubernetes-client kube-apiserver:kubernetes-server'
 
-# The servers that "fetch-servers --all" adds. All but PostgreSQL are shared with the fault lab.
+# The servers that "fetch-servers --all" adds. Those named -lab are shared with the fault lab.
 # shellcheck disable=SC2034 # read by others
-server_programs='vault-lab nomad-lab consul-lab zookeeper-lab patroni-lab postgres'
+server_programs='vault-lab nomad-lab consul-lab zookeeper-lab patroni-lab postgres etcd-3.5'
 
 # The Java that runs everything: JAVA_HOME's where it is set, so that Maven and the jar agree.
 java_command() {
