@@ -575,7 +575,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the leader changes too often{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The number of leader changes in the last 15 minutes is above 2. This text quotes default thresholds; the cluster's may differ. Check the disk latency (`iostat -x 1 5`), CPU load and packet loss of the recent leaders. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The number of unplanned leader changes in the last 15 minutes is above 2. This text quotes default thresholds; the cluster's may differ. Check the disk latency (`iostat -x 1 5`), CPU load and packet loss of the recent leaders. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchLeaderLookupFailing
         expr: quorumwatch:condition_firing:alerting{condition="leader-lookup-failing"}
         labels:

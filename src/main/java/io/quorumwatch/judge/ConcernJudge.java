@@ -87,8 +87,8 @@ public final class ConcernJudge {
     public void read(ClusterState shared) {
         if (shared.plan() == plan && view.allLooked()) {
             show(shared);
-        } else {
-            read(shared.reading());
+        } else if (view.member(shared.reading().member()) != null) {
+            show(view.state().with(shared.reading(), shared.approvals()));
         }
     }
 

@@ -8,6 +8,7 @@ import io.quorumwatch.config.Urls;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
@@ -243,6 +244,7 @@ public final class MaintenanceManager extends VerticleBase {
                                         window -> window.scope().until())))
                 .toList();
         schedule = new MaintenanceSchedule(windows, settings.members(), problems);
+        LocalChannel.APPROVALS.publisher(vertx.eventBus()).accept(reservations.approvals());
         return listener.apply(schedule);
     }
 }

@@ -4,6 +4,7 @@ import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.Membership;
 import io.quorumwatch.health.restart.Reservation;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
+import io.quorumwatch.state.Approval;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
@@ -99,6 +100,14 @@ public final class Reservations {
         Instant now = clock.wall();
         return planned.update(
                 store.set(), window -> window.toReservation(addresses), each -> isFulfilled(each, now), now);
+    }
+
+    /** The reservations that have not been ended, as the rules see them. */
+    List<Approval> approvals() {
+        return store.set().windows().values().stream()
+                .map(window -> window.toReservation(addresses))
+                .map(each -> new Approval(each.cluster(), each.member(), each.from(), each.until()))
+                .toList();
     }
 
     List<String> problems() {

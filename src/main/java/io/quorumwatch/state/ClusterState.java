@@ -31,6 +31,7 @@ public final class ClusterState {
     private final LeaderHistory history;
     private final CommitProof proof;
     private final Instant lastElection;
+    private final List<Approval> approvals;
     private final @Nullable Instant steadySince;
 
     /** In the order of {@link #members}. */
@@ -52,7 +53,8 @@ public final class ClusterState {
             UnwatchedPeers unwatched,
             LeaderHistory history,
             CommitProof proof,
-            Instant lastElection) {
+            Instant lastElection,
+            List<Approval> approvals) {
         this.plan = plan;
         this.members = members;
         this.positions = new HashMap<>();
@@ -66,12 +68,14 @@ public final class ClusterState {
         this.history = history.retain(positions.keySet());
         this.proof = proof;
         this.lastElection = lastElection;
+        this.approvals = approvals;
         this.steadySince = null;
         this.serving = serving;
         this.service = service;
     }
 
-    private ClusterState(ClusterState before, int position, MemberReading received) {
+    private ClusterState(ClusterState before, int position, MemberReading received, List<Approval> approvals) {
+        this.approvals = List.copyOf(approvals);
         Instant at = received.answeredAt();
         plan = before.plan;
         positions = before.positions;
@@ -136,13 +140,19 @@ public final class ClusterState {
                 UnwatchedPeers.NONE,
                 history,
                 CommitProof.NONE,
-                Instant.MIN);
+                Instant.MIN,
+                List.of());
     }
 
     /** The state after a reading. A late reading of a member that is no longer configured changes nothing. */
     public ClusterState with(MemberReading next) {
+        return with(next, approvals);
+    }
+
+    /** The state after a reading, with the restarts that are approved now. */
+    public ClusterState with(MemberReading next, List<Approval> approved) {
         Integer position = positions.get(next.member());
-        return position == null ? this : new ClusterState(this, position, next);
+        return position == null ? this : new ClusterState(this, position, next, approved);
     }
 
     /** The state under another plan. Members with an unchanged configuration keep their history. */
@@ -164,7 +174,7 @@ public final class ClusterState {
             served.add(same ? servingHistory(config.name()) : ServingHistory.NONE);
         }
         return new ClusterState(
-                changed, List.copyOf(retained), served, service, unwatched, history, proof, lastElection);
+                changed, List.copyOf(retained), served, service, unwatched, history, proof, lastElection, approvals);
     }
 
     /** Drops everything that has a timestamp. */
@@ -341,6 +351,11 @@ public final class ClusterState {
     /** Whether the cluster has been seen with a leader and a majority. From then on it gets no start-up grace. */
     public boolean hasServed() {
         return history.served();
+    }
+
+    /** The approved restarts of this cluster's members. One that has just expired may still be among them. */
+    public List<Approval> approvals() {
+        return approvals;
     }
 
     /** Leader changes since monitoring began. Never decreases. */

@@ -15,10 +15,12 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Derives each cluster's {@link ClusterState} once per reading and publishes it on {@link LocalChannel#states}. */
 public final class ClusterStateTracker extends VerticleBase {
@@ -27,9 +29,19 @@ public final class ClusterStateTracker extends VerticleBase {
     private final PauseDetector jumps = new PauseDetector(Duration.ofSeconds(1));
     private final Map<String, Tracked> clusters = new HashMap<>();
     private Instant lastJump = Instant.MIN;
+    private Map<String, List<Approval>> approvals = Map.of();
 
     public ClusterStateTracker(AgentClock clock) {
         this.clock = clock;
+    }
+
+    @Override
+    public Future<?> start() {
+        return LocalChannel.APPROVALS
+                .subscribe(
+                        vertx.eventBus(),
+                        all -> approvals = all.stream().collect(Collectors.groupingBy(Approval::cluster)))
+                .completion();
     }
 
     /** Tracks exactly these clusters from now on. May be called from any thread. */
@@ -82,7 +94,8 @@ public final class ClusterStateTracker extends VerticleBase {
                     && at.isAfter(lastJump)
                     && at.isBefore(now.plus(PauseDetector.JUMP))) {
                 ClusterState before = state;
-                state = before.with(reading);
+                state = before.with(
+                        reading, approvals.getOrDefault(before.plan().watched(), List.of()));
                 publisher.accept(state);
                 serving.accept(before, state);
             }

@@ -6,6 +6,7 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageCodec;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
@@ -21,6 +22,12 @@ public final class LocalChannel<T> {
 
     /** The health aggregator, the only sender, publishes one message here for each update that it has applied, in order. */
     public static final LocalChannel<TableChange> TABLES = new LocalChannel<>("quorumwatch.internal.tables");
+
+    /**
+     * The maintenance manager, the only sender, publishes the approvals of all clusters here after each update. A message replaces the
+     * previous one. Silence means that nothing has changed.
+     */
+    public static final LocalChannel<List<Approval>> APPROVALS = new LocalChannel<>("quorumwatch.internal.approvals");
 
     private static final LocalCodec CODEC = new LocalCodec();
     private static final DeliveryOptions LOCAL =

@@ -13,6 +13,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.incident.diagnosis.Settlement;
 import io.quorumwatch.incident.journal.ClusterMemory;
@@ -50,6 +51,7 @@ class VirtualWatch {
     private ReplayedCluster cluster;
     private ReplayedAgent agent;
     private Instant now;
+    private List<Maintenance> maintenance = List.of();
     private Duration settlingPeriod = Settlement.PERIOD;
 
     /**
@@ -93,6 +95,12 @@ class VirtualWatch {
     /** Shows every cause that diagnosis proposes. Call it before the first scrape. */
     void showProposals() {
         settlingPeriod = Duration.ZERO;
+        agent = newAgent();
+    }
+
+    /** Sets the maintenance windows. Call it before the first scrape. */
+    void declare(List<Maintenance> windows) {
+        maintenance = windows;
         agent = newAgent();
     }
 
@@ -156,7 +164,7 @@ class VirtualWatch {
     private ReplayedAgent newAgent() {
         return new ReplayedAgent(
                 List.of(cluster.plan()),
-                List.of(),
+                maintenance,
                 settlingPeriod,
                 new ReplayedAgent.Listeners(this::keep, null, null),
                 now);

@@ -3,6 +3,8 @@ package io.quorumwatch.web;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
@@ -18,8 +20,13 @@ import io.quorumwatch.health.Reading;
 import io.quorumwatch.health.SetClock;
 import io.quorumwatch.health.restart.Reservation;
 import io.quorumwatch.maintenance.MaintenanceManager;
+import io.quorumwatch.state.Approval;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ClusterStateTracker;
+import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.testing.TestClusters;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +106,28 @@ class ReservationRoutesVertxTest {
         assertThat(cli("a", "server-3").out()).contains("(reserved)");
         scrape(Committee.look(3, 2, Site.START).with(Signal.START_TIME, 2000));
         assertThat(reserve("c", "server-3", "bob").code()).isZero();
+    }
+
+    @Test
+    void theRulesOfEveryAgentLearnOfAReservation() throws Exception {
+        var vertx = sites.get("b").vertx;
+        ClusterStateTracker tracker = new ClusterStateTracker(clock);
+        BusCodec.registerAll(vertx.eventBus());
+        await(vertx.deployVerticle(tracker));
+        await(tracker.watch(List.of(Committee.of(3))));
+        Promise<ClusterState> state = Promise.promise();
+        await(LocalChannel.states("acme")
+                .subscribe(vertx.eventBus(), state::tryComplete)
+                .completion());
+
+        assertThat(reserve("a", "server-2", "alice").code()).isZero();
+        vertx.eventBus()
+                .publish(
+                        Addresses.reading("acme"),
+                        Committee.look(3, 1, Site.START).reading());
+
+        assertThat(await(state.future()).approvals())
+                .containsExactly(new Approval("acme", "server-2", Site.START, Site.START.plusSeconds(300)));
     }
 
     @Test

@@ -148,9 +148,13 @@ final class AbsenceDiagnosis implements Diagnosis {
         boolean begun = file.beginning().seen(file);
         boolean outside = member.inCommittee()
                 && member.outsideFor(ProcessFacts.JOINS_WITHIN, now)
-                && !member.membership().everBonded();
+                && !member.membership().everBonded()
+                && !member.membership().everInGroup();
         Truth shown = PeerFacts.shownTo(file, member);
-        boolean never = absent || outside;
+        // A pod that is replaced at another address has no history, but the approval shows that it was a member.
+        boolean replaced = PlannedWork.at(file, now).underWay().stream()
+                .anyMatch(work -> work.restart() && work.members().contains(name));
+        boolean never = (absent || outside) && !replaced;
         // Of whom the committee began without, some peers show bonds a moment before it answers: it only comes up now.
         boolean comes = absent && begun && shown == Truth.UNKNOWN;
         Fact neverSeen = Fact.of(

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the changes of leadership in the last 15 minutes (facts/field.md 5.2): as seen from here, and as the members themselves
@@ -26,13 +27,7 @@ final class LeaderChanges {
     private final Map<String, EventWindow> counted = new HashMap<>();
     private final EventWindow before = new EventWindow(WINDOW);
 
-    /** The longest time from a leader's last scrape, through a handover and its stop, to its return. */
-    private static final Duration RESTART = Duration.ofMinutes(2);
-
-    /** Each restart of a leader excuses one change. Too many restarts have their own condition. */
-    private final EventWindow excused = new EventWindow(WINDOW);
-
-    private final Map<String, Instant> lastLed = new HashMap<>();
+    private final Handovers handovers = new Handovers(WINDOW);
 
     /** Those that an agent before this one had counted. */
     void resume(List<Instant> times) {
@@ -41,23 +36,16 @@ final class LeaderChanges {
 
     void keepOnly(Set<String> members) {
         counted.keySet().retainAll(members);
-        lastLed.keySet().retainAll(members);
     }
 
     void read(ClusterView view, MemberReading reading) {
         Instant now = reading.answeredAt();
-        Instant led = reading.restarted() ? lastLed.remove(reading.member()) : null;
-        if (led != null && now.isBefore(led.plus(RESTART))) {
-            excused.add(now, 1);
-        }
-        if (reading.signals().isTrue(Signal.LEADS)) {
-            lastLed.put(reading.member(), now);
-        }
+        handovers.read(view, reading);
         if (view.state().leaderReplaced()) {
             seen.add(now, 1);
         }
         ObservedMember member = view.state().member(reading.member());
-        double more = member != null && member.up() ? member.increase(Signal.LEADER_CHANGES) : 0;
+        double more = member != null && member.up() ? reported(member) : 0;
         if (more > 0) {
             counted.computeIfAbsent(reading.member(), name -> new EventWindow(WINDOW))
                     .add(now, more);
@@ -65,21 +53,41 @@ final class LeaderChanges {
     }
 
     double count(Instant now) {
-        return before.count(now) + Math.max(0, most(now).count(now) - excused.count(now));
+        return before.count(now) + unplanned(most(now), now);
     }
 
     /** When each of them was, the oldest first. */
     List<Instant> times(Instant now) {
         List<Instant> times = new ArrayList<>(before.times(now));
-        most(now).times(now).stream().skip((long) excused.count(now)).forEach(times::add);
+        times.addAll(handovers.unplanned(most(now).times(now)));
         return times;
+    }
+
+    /** When no more than the limit will be left, if no further change happens; null if that is so already. */
+    @Nullable
+    Instant clearsAt(double limit, Instant now) {
+        List<Instant> times = times(now);
+        int excess = times.size() - (int) limit;
+        return excess > 0 ? times.get(excess - 1).plus(WINDOW) : null;
+    }
+
+    /** A process also counts the first leader that it learns of, which is no change. */
+    private static double reported(ObservedMember member) {
+        double increase = member.increase(Signal.LEADER_CHANGES);
+        return increase == member.signals().get(Signal.LEADER_CHANGES) ? increase - 1 : increase;
+    }
+
+    /** A window lists only its newest times, so the planned changes are subtracted from its count. */
+    private double unplanned(EventWindow window, Instant now) {
+        List<Instant> times = window.times(now);
+        return window.count(now) - (times.size() - handovers.unplanned(times).size());
     }
 
     /** Whoever has counted most. */
     private EventWindow most(Instant now) {
         EventWindow most = seen;
         for (EventWindow window : counted.values()) {
-            most = window.count(now) > most.count(now) ? window : most;
+            most = unplanned(window, now) > unplanned(most, now) ? window : most;
         }
         return most;
     }

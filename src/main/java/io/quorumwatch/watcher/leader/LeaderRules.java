@@ -169,6 +169,7 @@ public final class LeaderRules implements Rules {
                 .number(Figures.LEADER_CHANGES, count)
                 .number("limit", plan.limit(Limit.LEADER_CHANGES))
                 .times(changes.times(now))
+                .with(Figures.STANDS_UNTIL, changes.clearsAt(plan.limit(Limit.LEADER_CHANGES), now))
                 .get();
         if (count > plan.limit(Limit.LEADER_CHANGES)) {
             findings.reportTrue(LEADER_CHURN, null, now, evidence);

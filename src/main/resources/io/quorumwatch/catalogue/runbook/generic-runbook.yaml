@@ -163,7 +163,7 @@ causes:
       `vmstat 1`). Do not restart its {term:followers}.
   member-never-joined:
     summary: A configured member has never been seen in the {term:cluster}.
-    explains: [member-down, member-booting, connectivity, leadership, progress, rounds]
+    explains: [member-down, member-booting, connectivity, leader-absent, leader-multiple, election-fruitless, progress, rounds]
     remedy: Compare the settings of {member} with those of its peers, then {restart}.
   voter-not-started:
     summary: A voter was added to the {term:cluster} and has not started. It already counts for the quorum.

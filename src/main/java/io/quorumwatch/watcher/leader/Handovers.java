@@ -1,0 +1,130 @@
+package io.quorumwatch.watcher.leader;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.judge.ClusterView;
+import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.Approval;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which leader changes were planned. A member's time as the leader ends as planned if its restart is approved, or if it restarts soon
+ * afterwards. Each such end excuses one change, and only one that happened at that time. Too many restarts have their own condition.
+ */
+final class Handovers {
+
+    /** The longest time from a switchover to the approval or the return of the former leader. */
+    private static final Duration RESTART = Duration.ofMinutes(2);
+
+    private final Duration memory;
+
+    /** The oldest first. They outlive their members, because discovery drops a pod while it is replaced. */
+    private final List<Leadership> leaderships = new ArrayList<>();
+
+    /** One member's uninterrupted time as the leader. */
+    private static final class Leadership {
+        final String member;
+        final Instant firstSeen;
+        Instant lastSeen;
+        boolean ended;
+        boolean planned;
+
+        /** The period in which scrapes report the change that ends it. It stays open until there is a successor. */
+        Instant reportedFrom = Instant.MAX;
+
+        Instant reportedUntil = Instant.MAX;
+
+        Leadership(String member, Instant now) {
+            this.member = member;
+            firstSeen = now;
+            lastSeen = now;
+        }
+
+        void continues(Instant now, Duration pollEvery) {
+            lastSeen = now;
+            // An approval that was not used excuses nothing later.
+            planned = false;
+            // A follower can report the change in the same round of scrapes.
+            reportedFrom = Instants.later(firstSeen.plusMillis(1), now.minus(pollEvery));
+            reportedUntil = Instant.MAX;
+        }
+    }
+
+    Handovers(Duration window) {
+        memory = window.plus(RESTART);
+    }
+
+    void read(ClusterView view, MemberReading reading) {
+        Instant now = reading.answeredAt();
+        leaderships.removeIf(each -> each.lastSeen.plus(memory).isBefore(now));
+        if (reading.restarted()) {
+            markPlanned(reading.member(), now);
+        }
+        if (reading.seen()) {
+            track(reading, view.plan().terms().pollEvery());
+        }
+        for (Approval approval : view.state().approvals()) {
+            if (now.isBefore(approval.until())) {
+                markPlanned(approval.member(), approval.from());
+            }
+        }
+        MemberView leader = view.singleLeader(now);
+        for (Leadership each : leaderships) {
+            boolean succeeded = leader != null && (each.ended || !each.member.equals(leader.name()));
+            if (succeeded && each.reportedUntil.equals(Instant.MAX)) {
+                each.reportedUntil = now.plus(view.plan().staleAfter());
+            }
+        }
+    }
+
+    /** Returns the times of these changes without the planned ones. */
+    List<Instant> unplanned(List<Instant> changes) {
+        List<Instant> remaining = new ArrayList<>(changes);
+        for (Leadership each : leaderships) {
+            if (each.planned) {
+                remaining.stream()
+                        .filter(at -> !at.isBefore(each.reportedFrom) && !at.isAfter(each.reportedUntil))
+                        .findFirst()
+                        .ifPresent(remaining::remove);
+            }
+        }
+        return remaining;
+    }
+
+    private void track(MemberReading reading, Duration pollEvery) {
+        Instant now = reading.answeredAt();
+        Leadership current = latest(reading.member(), now);
+        if (current != null && (reading.restarted() || reading.signals().isFalse(Signal.LEADS))) {
+            current.ended = true;
+        }
+        if (reading.signals().isTrue(Signal.LEADS)) {
+            if (current == null || current.ended) {
+                current = new Leadership(reading.member(), now);
+                leaderships.add(current);
+            }
+            current.continues(now, pollEvery);
+        }
+    }
+
+    private void markPlanned(String member, Instant at) {
+        Leadership last = latest(member, at);
+        if (last != null && at.isBefore(last.lastSeen.plus(RESTART))) {
+            last.planned = true;
+        }
+    }
+
+    private @Nullable Leadership latest(String member, Instant begunBy) {
+        for (int i = leaderships.size() - 1; i >= 0; i--) {
+            Leadership each = leaderships.get(i);
+            if (each.member.equals(member) && !each.firstSeen.isAfter(begunBy)) {
+                return each;
+            }
+        }
+        return null;
+    }
+}
