@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +17,6 @@ public record Impact(
         Service service,
         Map<String, String> members,
         @Nullable Voters voters) {
-
-    private static final int MAX_NAMED = 5;
 
     /** Whether clients can use the cluster. */
     public enum Service implements Word {
@@ -63,8 +60,6 @@ public record Impact(
     }
 
     private static String sentence(String start, List<String> names) {
-        String named = names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
-        String more = names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "";
-        return names.isEmpty() ? "" : " " + start + named + more + ".";
+        return names.isEmpty() ? "" : " " + start + Prose.list(names) + ".";
     }
 }

@@ -72,7 +72,7 @@ class MemberReadinessTest {
                 .isEqualTo("kv is serving. Not serving: m2 (cut off).");
         assertThat(replayed.incidentAt(100).impact().service()).isEqualTo(Impact.Service.UNKNOWN);
         assertThat(replayed.incidentAt(140).impact().describe("kv"))
-                .isEqualTo("kv is not serving. Not serving: m0 (no leader), m1 (no leader), m2 (no leader).");
+                .isEqualTo("kv is not serving. Not serving: m0 (no leader), m1 (no leader) and m2 (no leader).");
     }
 
     @Test

@@ -99,7 +99,8 @@ class ServiceRecordingsTest {
         assertThat(replayed.healthAt(20)).isEqualTo(NOT_READY);
         assertThat(impacts(replayed)).doesNotContain(Service.NOT_SERVING);
         assertPagesAs(Service.UNKNOWN, page);
-        assertThat(page.impact().describe("kv")).isEqualTo("kv may not be serving. The agent cannot see m0, m1, m2.");
+        assertThat(page.impact().describe("kv"))
+                .isEqualTo("kv may not be serving. The agent cannot see m0, m1 and m2.");
     }
 
     @Test

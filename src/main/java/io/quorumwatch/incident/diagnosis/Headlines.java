@@ -1,7 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Catalogue;
-import io.quorumwatch.catalogue.Prose;
 import io.quorumwatch.catalogue.Texts;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.evidence.CaseFile;

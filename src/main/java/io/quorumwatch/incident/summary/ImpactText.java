@@ -2,7 +2,7 @@ package io.quorumwatch.incident.summary;
 
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
-import io.quorumwatch.catalogue.Prose;
+import io.quorumwatch.bus.Prose;
 import io.quorumwatch.state.Serving;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorumwatch.catalogue;
+package io.quorumwatch.bus;
 
 import java.util.List;
 import java.util.Locale;
