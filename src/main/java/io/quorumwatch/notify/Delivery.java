@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,15 +81,19 @@ final class Delivery {
 
     /** Starts and stops the wait of each difference. Call it whenever the alert has changed. */
     void trackNews(long nanos) {
-        Set<String> differences = alert.news().waits().keySet();
+        track(alert.news().waits().keySet(), nanos);
+    }
+
+    private void track(Set<String> differences, long nanos) {
         differsSinceNanos.keySet().retainAll(differences);
         differences.forEach(key -> differsSinceNanos.putIfAbsent(key, nanos));
     }
 
     /** Returns the differences from the latest message that have lasted long enough. */
     List<String> dueNews(long nanos) {
-        trackNews(nanos);
-        return alert.news().waits().entrySet().stream()
+        Map<String, Duration> waits = alert.news().waits();
+        track(waits.keySet(), nanos);
+        return waits.entrySet().stream()
                 .filter(wait -> nanos - differsSinceNanos.getOrDefault(wait.getKey(), nanos)
                         >= wait.getValue().toNanos())
                 .map(Map.Entry::getKey)

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverMatch;
 import io.quorumwatch.config.Secret;
@@ -98,6 +99,23 @@ class FleetDeliveryTest {
         world.advance(120);
 
         assertThat(world.pagerDuty.news()).containsOnly("kv page");
+    }
+
+    @Test
+    void aReturningAgentPagesAtOnceAlthoughOtherNewsIsWaiting() {
+        RankedCause revised = Trouble.cause("member-hung", "check m2");
+        fire(OUTAGE, WARNING);
+        world.diagnose("kv", revised, OUTAGE, WARNING);
+        world.advance(2);
+        world.kill(world.agent());
+        fire(WARNING);
+        assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv resolved");
+
+        world.diagnose("kv", revised, OUTAGE, WARNING);
+        world.start(world.agent());
+        world.advance(5);
+
+        assertThat(world.pagerDuty.news()).containsExactly("kv page");
     }
 
     private ReceiverConfig service(String key, String... clusters) {
