@@ -58,6 +58,7 @@ public final class Notifier extends VerticleBase {
     private DeliveryGate gate = DeliveryGate.OPEN;
     private Supplier<@Nullable String> baseUrl = () -> null;
     private @Nullable DeliveryLog log;
+    private @Nullable ReceiverClient client;
     private @Nullable Dispatcher dispatcher;
     private @Nullable MessageConsumer<Incident> incidents;
     private @Nullable PollLoop loop;
@@ -87,9 +88,10 @@ public final class Notifier extends VerticleBase {
         log = directory == null
                 ? null
                 : new DeliveryLog(new DeliveryFile(directory), vertx, timers, clock, listener::storeFailing);
+        client = new ReceiverClient(vertx, clock);
         Dispatcher started = new Dispatcher(
                 config.fleet() == null ? config.agent().id() : config.fleet().name(),
-                new ReceiverClient(vertx, clock),
+                client,
                 log == null ? DeliveryStore.NONE : log,
                 gate,
                 health,
@@ -113,8 +115,12 @@ public final class Notifier extends VerticleBase {
         loop.stop();
         return Future.join(incidents.unregister(), dispatcher.stop())
                 .timeout(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .transform(
-                        stopped -> OnContext.run(context, () -> log == null ? Future.succeededFuture() : log.close()));
+                .transform(stopped -> OnContext.run(context, this::release));
+    }
+
+    private Future<Void> release() {
+        Objects.requireNonNull(client).close();
+        return log == null ? Future.succeededFuture() : log.close();
     }
 
     /** Continues with the deliveries of the previous run. Call once before {@link #watch}, from any thread. */

@@ -12,6 +12,7 @@ import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -33,7 +34,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /** Sends single requests to receivers, each on its own connection. Failure messages contain no secrets. */
-final class ReceiverClient implements Transport {
+final class ReceiverClient implements Transport, AutoCloseable {
 
     /** Covers connecting, sending and the response. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -47,11 +48,13 @@ final class ReceiverClient implements Transport {
     private final AccessFiles files;
     private final Requests requests;
     private final AgentClock clock;
+    private final SpareDescriptors spares;
 
     /** The HTTP client is closed with the current verticle. */
     ReceiverClient(Vertx vertx, AgentClock clock) {
         this.vertx = vertx;
         this.clock = clock;
+        spares = new SpareDescriptors(Timers.of(vertx), clock);
         files = new AccessFiles(vertx.fileSystem(), TIMEOUT);
         HttpClientOptions options =
                 new HttpClientOptions().setKeepAlive(false).setConnectTimeout((int) TIMEOUT.toMillis());
@@ -64,7 +67,7 @@ final class ReceiverClient implements Transport {
         return within(
                 TIMEOUT,
                 baseUrl(receiver.config())
-                        .compose(url -> (secret == null ? Future.succeededFuture("") : files.secret(secret))
+                        .compose(url -> (secret == null ? Future.succeededFuture("") : read(secret))
                                 .map(value ->
                                         new Destination(receiver, URI.create(postUrl(receiver.kind(), url)), value))));
     }
@@ -92,9 +95,19 @@ final class ReceiverClient implements Transport {
         return exchange(destination, request -> Future.succeededFuture());
     }
 
+    /** Releases the spare file descriptors. */
+    @Override
+    public void close() {
+        spares.close();
+    }
+
     /** Appends the API path to the base URL of an Alertmanager, before any query. */
     static String postUrl(Kind kind, String url) {
         return kind == Kind.ALERTMANAGER ? url.replaceFirst("/?(\\?|$)", "/api/v2/alerts$1") : url;
+    }
+
+    private Future<String> read(Secret secret) {
+        return spares.lendTo(() -> files.secret(secret));
     }
 
     private Future<String> baseUrl(ReceiverConfig config) {
@@ -102,7 +115,7 @@ final class ReceiverClient implements Transport {
         if (file == null) {
             return Future.succeededFuture(config.url());
         }
-        return files.secret(new Secret.InFile(file))
+        return read(new Secret.InFile(file))
                 .compose(text -> ReceiverConfig.isValidUrl(text)
                         ? Future.succeededFuture(text)
                         : Future.failedFuture("invalid URL in " + file));
@@ -114,14 +127,15 @@ final class ReceiverClient implements Transport {
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                 .putHeader(HttpHeaders.USER_AGENT, "quorumwatch");
         long deadline = clock.nanos() + TIMEOUT.toNanos();
-        Future<HttpClientRequest> opened = requests.open(
-                Endpoint.of(destination.url(), destination.receiver().config().access()), options);
+        Endpoint endpoint =
+                Endpoint.of(destination.url(), destination.receiver().config().access());
+        Future<HttpClientRequest> opened = spares.lendTo(() -> requests.open(endpoint, options));
         // A connection that opens after the timeout is closed unused: a late request could overtake a newer one.
         return within(TIMEOUT, opened)
                 .compose(request -> within(Duration.ofNanos(deadline - clock.nanos()), action.apply(request)))
                 .andThen(finished -> opened.onComplete((request, failure) -> {
                     if (request != null) {
-                        var unused = request.connection().close();
+                        var unused = request.connection().close().onComplete(closed -> spares.refillSoon());
                     }
                 }))
                 .recover(failure -> Future.failedFuture(

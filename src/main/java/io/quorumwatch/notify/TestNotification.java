@@ -75,7 +75,7 @@ public final class TestNotification {
                                     named.getValue(),
                                     sent.failed() ? String.valueOf(sent.cause().getMessage()) : null))))
                     .toList();
-            return Future.all(results).map(all -> all.<Result>list());
+            return Future.all(results).andThen(sent -> client.close()).map(all -> all.<Result>list());
         });
     }
 

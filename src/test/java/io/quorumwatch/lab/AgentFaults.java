@@ -2,6 +2,7 @@ package io.quorumwatch.lab;
 
 import io.quorumwatch.lab.AgentFault.Scope;
 import io.quorumwatch.lab.testbed.Commands;
+import io.quorumwatch.lab.testbed.Descriptors;
 import io.quorumwatch.lab.testbed.ForwardProxy;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Names;
@@ -81,7 +82,7 @@ final class AgentFaults {
             }
             case "no-descriptors" ->
                 Optional.of(new AgentFault(
-                        kind, Scope.PROCESS, entry, "agent's own file descriptor limit", AgentFaults::denyDescriptors));
+                        kind, Scope.PROCESS, entry, "agent's own file descriptor limit", Descriptors::exhaust));
             case "start-without-cpu" ->
                 Optional.of(new AgentFault(kind, Scope.PROCESS, entry, null, AgentFaults::throttle));
             case "connection-limit" ->
@@ -117,15 +118,6 @@ final class AgentFaults {
                   mv $name.new $name.crt
                 done
                 """, files);
-    }
-
-    /** Open descriptors keep working. */
-    private static Undo denyDescriptors(AgentProcess agent) {
-        long pid = agent.process().pid();
-        String before = Commands.output("prlimit --pid %d --nofile --noheadings --output SOFT", pid)
-                .strip();
-        Commands.run("prlimit --pid %d --nofile=3:", pid);
-        return () -> Commands.run("prlimit --pid %d --nofile=%s:", pid, before);
     }
 
     /** Lets the agent run for a tenth of the time, as a container's CPU limit does. */

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,22 @@ public final class IdleConnections {
             }
         });
         return Undo.all(List.of(refill, () -> open.forEach(IdleConnections::close)));
+    }
+
+    /** For the agent's own port. An occasional request keeps its idle timeout from closing them. */
+    static Undo keepAlive(InetSocketAddress agent, int count) {
+        List<SocketChannel> open =
+                Stream.generate(() -> connect(agent)).limit(count).toList();
+        Undo requests = Time.repeat(Duration.ofSeconds(10), () -> open.forEach(IdleConnections::request));
+        return Undo.all(List.of(requests, () -> open.forEach(IdleConnections::close)));
+    }
+
+    private static void request(SocketChannel channel) {
+        try {
+            channel.write(StandardCharsets.US_ASCII.encode("GET /readyz HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Optional<Socket> handshake(Host host, int port) {
