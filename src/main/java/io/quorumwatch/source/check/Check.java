@@ -6,4 +6,9 @@ import io.vertx.core.Future;
 interface Check {
     /** A failed future is classified by {@link CheckResult#of}. */
     Future<CheckResult> run(CheckRun run);
+
+    /** The name or address that the run connects to. */
+    default String host(CheckRun run) {
+        return run.endpoint().host();
+    }
 }

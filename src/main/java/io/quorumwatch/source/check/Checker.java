@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -43,13 +44,18 @@ public final class Checker {
 
     private static final Pattern PORT_NUMBER = Pattern.compile("\\d{1,5}");
 
-    /** What the checks of one cluster share. */
+    /**
+     * What the checks of one cluster share.
+     *
+     * @param isResolving whether {@code connect} is waiting for the address of this host; after a failure, it bypasses the DNS cache
+     */
     public record Shared(
             Vertx vertx,
             Runner.Settings runs,
             ClusterConfig cluster,
             AccessFiles files,
-            Function<Endpoint, Future<HttpSession.Connection>> connect) {}
+            Function<Endpoint, Future<HttpSession.Connection>> connect,
+            Predicate<String> isResolving) {}
 
     private final Shared shared;
     private final CheckSpec spec;
@@ -160,10 +166,13 @@ public final class Checker {
             return Future.succeededFuture();
         }
         boolean hasOwnCredentials = write != null && write.access().basicUser() != null;
-        Future<?> resolved = resolve(target);
-        return run.limit(() -> check.run(new CheckRun(shared, spec.kind(), member, target, hasOwnCredentials, run)))
+        CheckRun attempt = new CheckRun(shared, spec.kind(), member, target, hasOwnCredentials, run);
+        Future<?> resolved = resolve(attempt);
+        return run.limit(() -> check.run(attempt))
                 .otherwise(CheckResult::of)
-                .map(result -> result.outcome() == Outcome.TIMED_OUT && !resolved.succeeded()
+                .map(result -> result.outcome() == Outcome.TIMED_OUT
+                                && (!resolved.succeeded()
+                                        || shared.isResolving().test(target.host()))
                         ? CheckResult.UNRESOLVED
                         : result)
                 .compose(result -> explain(result, target))
@@ -183,9 +192,9 @@ public final class Checker {
     }
 
     /** Runs beside the check, whose client does not show whether it timed out on the server or on the resolver. */
-    private Future<?> resolve(Endpoint target) {
-        return target.access().client().proxy() == null
-                ? VertxInternals.resolve(shared.vertx(), target.host())
+    private Future<?> resolve(CheckRun attempt) {
+        return attempt.endpoint().access().client().proxy() == null
+                ? VertxInternals.resolve(shared.vertx(), check.host(attempt))
                 : Future.succeededFuture();
     }
 

@@ -82,6 +82,13 @@ final class PostgresCheck implements Check {
                         : Future.succeededFuture(first));
     }
 
+    @Override
+    public String host(CheckRun run) {
+        return mode(run).equals("verify-full")
+                ? run.endpoint().name()
+                : run.endpoint().host();
+    }
+
     private static boolean isWrongTransport(CheckResult result) {
         return result.fault() == Fault.TLS || String.valueOf(result.error()).contains("pg_hba.conf");
     }
@@ -98,7 +105,7 @@ final class PostgresCheck implements Check {
                     // The client library verifies the host that it connects to, and a certificate does not name a pod's
                     // address.
                     if (mode(run).equals("verify-full")) {
-                        to.setRemoteAddress(null).setHost(run.endpoint().name());
+                        to.setRemoteAddress(null).setHost(host(run));
                     }
                     return run.kind() == Kind.WRITE ? write(run, to, ssl) : login(run, to, ssl);
                 }))

@@ -83,8 +83,13 @@ public final class ClusterChecks {
                 .map(spec -> {
                     String path = Checker.expand(spec.http().path(), member.name(), cluster.parameters());
                     Endpoint to = reader.requests().target(target, path, 0, reader.format() != PageFormat.NONE);
-                    Checker.Shared shared =
-                            new Checker.Shared(vertx, runs, cluster, connector().access, connector()::openForSession);
+                    Checker.Shared shared = new Checker.Shared(
+                            vertx,
+                            runs,
+                            cluster,
+                            connector().access,
+                            connector()::openForSession,
+                            connector()::isResolving);
                     return new Checker(shared, spec, member.name(), to, onResult);
                 })
                 .toList();

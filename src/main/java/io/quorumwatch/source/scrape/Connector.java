@@ -109,6 +109,10 @@ final class Connector {
         return new Connector(this, JSON);
     }
 
+    boolean isResolving(String host) {
+        return addresses.isResolving(host);
+    }
+
     /** Replaces a failure that the agent's own resolver, key or certificate explains. The future never fails. */
     Future<RequestFailure> explain(RequestFailure failure, Endpoint endpoint, Instant now) {
         if (failure.reason() == ScrapeFailure.TIMEOUT && addresses.isResolving(endpoint.host())) {

@@ -237,6 +237,31 @@ class ClientChecksVertxTest {
     }
 
     @Test
+    void aCachedAddressDoesNotHideThatTheCheckWaitsForAFreshOne() throws Exception {
+        FakeNameServer names = FakeNameServer.start(vertx);
+        names.knows("member.test", FakeNameServer.A, FakeNameServer.address("127.0.0.1"));
+        FakeMember stopped = FakeMember.start(vertx, FakeAnswer.page("ok"));
+        String url = "http://member.test:" + stopped.port();
+        stopped.die();
+        vertx = Vertx.vertx(new VertxOptions()
+                .setAddressResolverOptions(new AddressResolverOptions()
+                        .addServer("127.0.0.1:" + names.port())
+                        .setCacheMinTimeToLive(600)
+                        .setQueryTimeout(60_000)));
+        try {
+            assertThat(check("checks: {read: {path: /kv}}", "", url).fault()).isEqualTo(Fault.REFUSED);
+            names.isSilent(true);
+
+            Eventually.passes(
+                    "the resolver is blamed",
+                    Waiting.LIMIT,
+                    () -> assertThat(checker.latest().cause().kind()).isEqualTo(RequestFailure.Kind.DNS));
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    @Test
     void nothingIsWrittenUnlessTheClusterAllowsIt() throws Exception {
         String profile = "checks: {write: {method: PUT, path: /kv}}";
 
