@@ -1170,7 +1170,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the agent cannot reach enough members{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Scrapes fail for more than 33.3 % of the members, or for a majority of the voters, and no peer confirms that they are down; or no members were discovered. The agent's own configuration or network may be at fault. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch check --live FILE` on the agent's host. It shows why each scrape fails. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Scrapes fail for more than 33.3 % of the members, or for a majority of the voters, and no peer confirms that they are down; all of them close new connections without a response; or no members were discovered. The agent's own configuration or network may be at fault. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch check --live FILE` on the agent's host. It shows why each scrape fails. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchWatcherPaused
         expr: quorumwatch:condition_firing:alerting{condition="watcher-paused"}
         labels:

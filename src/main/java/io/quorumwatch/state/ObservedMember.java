@@ -114,9 +114,12 @@ public final class ObservedMember {
                 0);
     }
 
-    /** Whether both scrapes succeeded, and show the same process in the same role with the same links. */
+    /** Whether both scrapes succeeded, and show the same process in the same role with the same links, closing no new connection. */
     boolean repeats(ObservedMember before) {
         if (latest == null || !up() || !before.up() || latest.restarted() || !links().equals(before.links())) {
+            return false;
+        }
+        if (ClosedConnections.affects(this)) {
             return false;
         }
         for (Signal signal : STRUCTURAL) {

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -35,6 +36,7 @@ class CheckHistoryTest {
     private static final String TIMES_OUT = "TIMES_OUT";
     private static final String SERVER_TIMES_OUT = "SERVER_TIMES_OUT";
     private static final String UNRECOGNIZED = "UNRECOGNIZED";
+    private static final String CLOSED = "CLOSED";
     private static final String IDLE = "idle";
 
     private ClusterState state = ClusterState.initial(plan(5432));
@@ -77,6 +79,21 @@ class CheckHistoryTest {
 
         assertThat(meanings("m0")).containsExactly(expected);
         assertThat(state.serving("m0", now).serves()).isEqualTo(expected != Meaning.OUTAGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, CLOSED, idle, true",
+        "true, CLOSED, write-activity, false",
+        "false, CLOSED, idle, false",
+        "true, ACCESS, idle, false"
+    })
+    void aClosedConnectionHidesTheServiceUnlessSomethingElseExplainsIt(
+            boolean passedBefore, String result, String counter, boolean hidden) {
+        run(passedBefore ? 5 : 0, "m0", PASSES, counter);
+        run(20, "m0", result, counter);
+
+        assertThat(ClosedConnections.hidingService(state, now)).isEqualTo(hidden ? List.of("m0") : List.of());
     }
 
     @Test
@@ -177,6 +194,15 @@ class CheckHistoryTest {
             case PASSES -> new ClientCheck(Kind.WRITE, Outcome.PASSED, now, 0.1, null);
             case TIMES_OUT -> new ClientCheck(Kind.WRITE, Outcome.TIMED_OUT, now, 5, "no response");
             case SERVER_TIMES_OUT -> new ClientCheck(Kind.WRITE, Outcome.FAILED, now, 4, "statement timeout");
+            case CLOSED ->
+                new ClientCheck(
+                        Kind.WRITE,
+                        Outcome.DENIED,
+                        now,
+                        0.1,
+                        "closed",
+                        Fault.UNREACHABLE,
+                        RequestFailure.HANDSHAKE_CLOSED);
             case UNRECOGNIZED -> new ClientCheck(Kind.WRITE, Outcome.FAILED, now, 0.1, "error");
             default ->
                 new ClientCheck(Kind.WRITE, Fault.valueOf(result).outcome(), now, 0.1, "error", Fault.valueOf(result));

@@ -36,6 +36,13 @@ record CauseGraph(CaseFile file) {
                 && explains(cause, Condition.MEMBER_DOWN.key())) {
             return true;
         }
+        if (member != null
+                && Condition.WATCHER_BLIND.isOf(symptom)
+                && symptom.texts("closing_connections").contains(member.name())
+                && (explains(cause, Condition.CONNECTIONS_FAILING.key())
+                        || explains(cause, Condition.CLIENT_CHECK_FAILING.key()))) {
+            return true;
+        }
         if ((Condition.MEMBER_NOT_SERVING.isOf(symptom) || Condition.MEMBER_UNSTABLE.isOf(symptom))
                 && !cause.equals(Cause.PLANNED_WORK)
                 && (member == null || member.name().equals(symptom.subject()))

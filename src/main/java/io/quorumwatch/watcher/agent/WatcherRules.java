@@ -11,6 +11,7 @@ import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.Rules;
+import io.quorumwatch.state.ClosedConnections;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,26 @@ public final class WatcherRules implements Rules {
                 && !view.peersLostTheUnseen(now)) {
             findings.reportTrue(WATCHER_BLIND, null, now, evidence);
         } else {
-            findings.reportFalse(WATCHER_BLIND, null, evidence);
+            assessNewConnections(now, view, findings, evidence);
+        }
+    }
+
+    /** Scrapes on old connections do not show whether a client can still connect. */
+    private static void assessNewConnections(
+            Instant now, ClusterView view, Findings findings, Supplier<Map<String, Object>> otherwise) {
+        List<String> closing = ClosedConnections.hidingService(view.state(), now);
+        if (closing.isEmpty()) {
+            findings.reportFalse(WATCHER_BLIND, null, otherwise);
+        } else {
+            findings.reportTrue(
+                    WATCHER_BLIND,
+                    null,
+                    now,
+                    () -> new Evidence()
+                            .with("unseen", closing)
+                            .with("closing_connections", closing)
+                            .number("members", view.members().size())
+                            .get());
         }
     }
 

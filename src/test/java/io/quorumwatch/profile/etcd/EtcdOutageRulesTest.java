@@ -116,6 +116,23 @@ class EtcdOutageRulesTest {
     }
 
     @Test
+    void membersThatAllCloseNewConnectionsPageAfterAMinuteWithoutClaimingAnOutage() {
+        ProbeResult closed = new ProbeResult(new Connection(Looks.START, ScrapeFailure.CLOSED, null, null), Map.of());
+        etcd.probes(member -> member == 3 ? null : closed);
+        etcd.run(90, IDLE);
+        assertThat(etcd.everFired()).containsExactly("connections-failing m1", "connections-failing m2");
+
+        etcd.probes(member -> closed);
+        etcd.run(62, IDLE);
+        assertThat(etcd.firing("watcher-blind").severity()).isEqualTo(Severity.PAGE);
+        assertThat(etcd.everFired()).noneMatch(each -> each.contains("serving"));
+
+        etcd.probes(member -> null);
+        etcd.run(35, IDLE);
+        assertThat(etcd.firing()).isEmpty();
+    }
+
+    @Test
     void aStatusRequestThatHangsOutweighsAPassingHealthCheck() {
         etcd.probes(member -> new ProbeResult(
                 new Connection(Looks.START, null, null, null),
