@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.health.ClusterLedger;
 import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.judge.EvaluationOracle;
@@ -178,6 +179,9 @@ class IncidentPromisesTest {
         }
         ClusterSnapshot cluster = ledger.snapshot(incident.at());
         for (String member : cluster.members().keySet()) {
+            RestartAdvice advice =
+                    RestartAdvice.of(cluster, member, incident.at(), Instant.MIN, DcsHealth.UNKNOWN, incident);
+            ApprovalPromise.check(cluster.state(), member, advice);
             for (RankedCause cause : incident.causes()) {
                 // Fencing must not wait for restart advice, and neither must replacing a member that never gets to
                 // serve.
@@ -188,7 +192,7 @@ class IncidentPromisesTest {
                         && incident.causes().stream()
                                 .noneMatch(each -> each.cause().equals("split-brain"))
                         && RestartWording.stops(cause.next(), member)
-                        && !RestartAdvice.of(cluster, member, incident.at()).safe()) {
+                        && !advice.safe()) {
                     assertThat(cause.next())
                             .as(incident.id())
                             .contains(RestartCaveats.PREFIX)

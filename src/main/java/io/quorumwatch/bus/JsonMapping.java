@@ -111,6 +111,10 @@ final class JsonMapping {
         /** Missing in messages from older agents. */
         @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean alternative();
+
+        /** Missing in messages from older agents. */
+        @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> restarts();
     }
 
     private static <T> JsonSerializer<T> writing(Function<T, @Nullable Object> form) {

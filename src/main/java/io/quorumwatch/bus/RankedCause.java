@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param headline the cause as part of a sentence, such as "etcd-2 has stopped"; null if no cause is known, and from an older agent
  * @param disruptive whether the next step stops a member that serves, or can lose data
  * @param alternative whether it is only another possible explanation of what a cause before it explains
+ * @param restarts the members that the next step declares to restart, sorted; it may leave the choice among them to the reader
  */
 public record RankedCause(
         String cause,
@@ -31,7 +32,8 @@ public record RankedCause(
         boolean recovered,
         @Nullable String headline,
         boolean disruptive,
-        boolean alternative) {
+        boolean alternative,
+        List<String> restarts) {
 
     /** The key of the honest answer. */
     public static final String UNKNOWN = "unknown";
@@ -42,6 +44,7 @@ public record RankedCause(
         against = List.copyOf(against);
         unknown = List.copyOf(unknown);
         explains = List.copyOf(explains);
+        restarts = List.copyOf(restarts);
     }
 
     /** A cause without a headline, whose step is not disruptive. */
@@ -55,7 +58,20 @@ public record RankedCause(
             String next,
             List<String> explains,
             boolean recovered) {
-        this(cause, likelihood, subjects, supporting, against, unknown, next, explains, recovered, null, false, false);
+        this(
+                cause,
+                likelihood,
+                subjects,
+                supporting,
+                against,
+                unknown,
+                next,
+                explains,
+                recovered,
+                null,
+                false,
+                false,
+                List.of());
     }
 
     /** An active cause that is not linked to conditions. */
@@ -70,8 +86,8 @@ public record RankedCause(
         this(cause, likelihood, subjects, supporting, against, unknown, next, List.of(), false);
     }
 
-    /** Returns this cause with another step. */
-    public RankedCause withNext(String step, boolean isDisruptive) {
+    /** Returns this cause with another step, which restarts nothing. */
+    public RankedCause withHarmlessStep(String step) {
         return new RankedCause(
                 cause,
                 likelihood,
@@ -83,7 +99,26 @@ public record RankedCause(
                 explains,
                 recovered,
                 headline,
-                isDisruptive,
-                alternative);
+                false,
+                alternative,
+                List.of());
+    }
+
+    /** Returns this cause with a sentence added to its step. */
+    public RankedCause withNote(String note) {
+        return new RankedCause(
+                cause,
+                likelihood,
+                subjects,
+                supporting,
+                against,
+                unknown,
+                next + " " + note,
+                explains,
+                recovered,
+                headline,
+                disruptive,
+                alternative,
+                restarts);
     }
 }

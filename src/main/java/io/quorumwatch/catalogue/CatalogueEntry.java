@@ -24,11 +24,38 @@ public record CatalogueEntry(
         List<String> explains,
         List<String> needs,
         @Nullable ThresholdRule rule,
-        boolean secondOpinion) {
+        boolean secondOpinion,
+        WorsenedByRestart worsenedByRestart) {
 
     public CatalogueEntry {
         explains = List.copyOf(explains);
         needs = List.copyOf(needs);
+    }
+
+    /** Creates an entry that takes {@code worsenedByRestart} from the built-in condition, and blocks every restart otherwise. */
+    public CatalogueEntry(
+            ConditionSpec spec,
+            Availability availability,
+            String summary,
+            String description,
+            @Nullable String remedy,
+            @Nullable String blindSpot,
+            List<String> explains,
+            List<String> needs,
+            @Nullable ThresholdRule rule,
+            boolean secondOpinion) {
+        this(
+                spec,
+                availability,
+                summary,
+                description,
+                remedy,
+                blindSpot,
+                explains,
+                needs,
+                rule,
+                secondOpinion,
+                spec instanceof Condition builtIn ? WorsenedByRestart.of(builtIn) : WorsenedByRestart.ANY);
     }
 
     /** Creates an entry that takes {@code secondOpinion} from the built-in condition, and has none otherwise. */

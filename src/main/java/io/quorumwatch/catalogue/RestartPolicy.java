@@ -80,12 +80,35 @@ public record RestartPolicy(
      */
     public record Warning(Set<String> roles, @Nullable String signal, Threshold above, String message) {}
 
-    /** Allows restarting a non-leader on which a signal is above 0 or a condition fires, despite the listed conditions. */
-    public record Repair(@Nullable String signal, Set<String> conditions, Set<String> despite) {}
+    /**
+     * Allows a restart without a quorum check, despite the listed conditions. It applies to a non-leader on which the signal is above 0 or
+     * a condition fires. While the cluster does not serve, it also applies to the members that the step of the cause restarts.
+     */
+    public record Repair(
+            @Nullable String signal,
+            Set<String> conditions,
+            Set<String> despite,
+            @Nullable String cause) {
+
+        /** A repair without a cause. */
+        public Repair(@Nullable String signal, Set<String> conditions, Set<String> despite) {
+            this(signal, conditions, despite, null);
+        }
+    }
 
     /** Returns the profile's policy, or throws the profile's usual error if the section is invalid. */
     public static RestartPolicy of(Catalogue catalogue) {
         return catalogue.parsed(RestartPolicy.class, RestartPolicy::parse);
+    }
+
+    /** Which restarts the condition blocks: those that it declares, unless the profile ignores it. */
+    public static WorsenedByRestart worsenedByRestart(Catalogue catalogue, String condition) {
+        if (of(catalogue).ignored().contains(condition)) {
+            return WorsenedByRestart.NONE;
+        }
+        return catalogue.condition(condition) == null
+                ? WorsenedByRestart.ANY
+                : catalogue.entry(condition).worsenedByRestart();
     }
 
     /** Throws the profile's usual error if a warning names a role that the profile does not have. */
@@ -142,10 +165,13 @@ public record RestartPolicy(
                         item.get("message").text()));
             }
             for (ProfileNode item : section.get("repair").items()) {
-                item.allowOnly("signal", "conditions", "despite");
+                item.allowOnly("signal", "conditions", "cause", "despite");
                 Set<String> repaired = conditions(item.get("conditions"), catalogue);
-                String signal = item.has("signal") || repaired.isEmpty() ? signal(item.get("signal"), catalogue) : null;
-                repairs.add(new Repair(signal, repaired, conditions(item.get("despite"), catalogue)));
+                String signal = item.has("signal") || (repaired.isEmpty() && !item.has("cause"))
+                        ? signal(item.get("signal"), catalogue)
+                        : null;
+                String cause = item.has("cause") ? cause(item.get("cause"), catalogue) : null;
+                repairs.add(new Repair(signal, repaired, conditions(item.get("despite"), catalogue), cause));
             }
         }
         return new RestartPolicy(
@@ -175,6 +201,13 @@ public record RestartPolicy(
     private static String signal(ProfileNode node, Catalogue catalogue) {
         if (!catalogue.hasSignal(node.text())) {
             throw node.invalid("a signal of this profile");
+        }
+        return node.text();
+    }
+
+    private static String cause(ProfileNode node, Catalogue catalogue) {
+        if (catalogue.runbook().stream().noneMatch(file -> file.get("causes").has(node.text()))) {
+            throw node.invalid("a cause that this profile declares");
         }
         return node.text();
     }

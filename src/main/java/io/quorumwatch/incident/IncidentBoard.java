@@ -74,6 +74,11 @@ public final class IncidentBoard {
         return picture;
     }
 
+    /** Returns the cluster's open incident, or null. */
+    public synchronized @Nullable Incident open(String cluster) {
+        return open.get(cluster);
+    }
+
     /** Returns the blind spots of one cluster. */
     public synchronized List<BlindSpot> blindSpots(String cluster) {
         return blindSpots.getOrDefault(cluster, List.of());

@@ -309,7 +309,12 @@ public final class IncidentLifecycle {
     private static List<List<Object>> ranking(Incident incident) {
         return incident.causes().stream()
                 .map(cause -> List.<Object>of(
-                        cause.cause(), cause.likelihood(), cause.subjects(), cause.recovered(), cause.disruptive()))
+                        cause.cause(),
+                        cause.likelihood(),
+                        cause.subjects(),
+                        cause.recovered(),
+                        cause.disruptive(),
+                        cause.restarts()))
                 .toList();
     }
 }

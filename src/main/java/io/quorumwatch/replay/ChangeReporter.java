@@ -1,6 +1,7 @@
 package io.quorumwatch.replay;
 
 import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartAdvice;
@@ -35,13 +36,13 @@ final class ChangeReporter {
         }
     }
 
-    void advice(ClusterSnapshot snapshot, HealthReport health, Instant now) {
+    void advice(ClusterSnapshot snapshot, HealthReport health, @Nullable Incident incident, Instant now) {
         Consumer<? super AdviceChange> listener = listeners.advice();
         if (listener == null) {
             return;
         }
         for (String member : snapshot.members().keySet()) {
-            RestartAdvice advice = RestartAdvice.of(snapshot, member, now, Instant.MIN, DcsHealth.in(health));
+            RestartAdvice advice = RestartAdvice.of(snapshot, member, now, Instant.MIN, DcsHealth.in(health), incident);
             if (!advice.equals(lastAdvice.put(member, advice))) {
                 listener.accept(new AdviceChange(now, snapshot.name(), member, advice));
             }

@@ -216,7 +216,7 @@ final class ReplayedAgent {
             if (cluster.incidents.isUrgent() || (ticks && cluster.incidents.isDue(now))) {
                 Optional.ofNullable(cluster.incidents.evaluate(now)).ifPresent(listeners.messages());
             }
-            cluster.reporter.advice(snapshot(name), health, now);
+            cluster.reporter.advice(snapshot(name), health, cluster.incidents.open(), now);
         }
         changed.clear();
     }

@@ -8,6 +8,7 @@ import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.Reservation;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartFacts;
+import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.maintenance.MaintenanceException;
 import io.quorumwatch.maintenance.ReservationRequest;
 import io.quorumwatch.maintenance.Reservations;
@@ -45,6 +46,7 @@ final class RestartRoute {
     private final Vertx vertx;
     private final ClusterSnapshots snapshots;
     private final HealthSnapshot health;
+    private final IncidentBoard incidents;
     private final Reservations reservations;
     private final AgentClock clock;
 
@@ -53,6 +55,7 @@ final class RestartRoute {
         this.vertx = vertx;
         this.snapshots = sources.clusters();
         this.health = sources.health();
+        this.incidents = sources.incidents();
         this.clock = clock;
     }
 
@@ -82,7 +85,8 @@ final class RestartRoute {
         // A reload may have removed the cluster or the member in the meantime.
         return validated(request, (cluster, member) -> {
             Instant now = clock.wall();
-            RestartAdvice advice = RestartAdvice.of(cluster, member, now, requestedAt, DcsHealth.in(health.report()));
+            RestartAdvice advice = RestartAdvice.of(
+                    cluster, member, now, requestedAt, DcsHealth.in(health.report()), incidents.open(cluster.name()));
             if (advice.reason() == RestartAdvice.Reason.STALE && retries > 0) {
                 return adviseLater(request, requestedAt, retries - 1);
             }

@@ -467,14 +467,16 @@ restart-advice:
   refuse:
     - signal: consecutive-storage-errors
       of: any
-      message: Writes to object storage are failing, so committed records may exist only on the nodes.
+      message: Writes to object storage are failing, so committed records may exist only on the nodes. Repair the storage first.
     - signal: flush-wait
       of: any
       above: flush-overdue-seconds
-      message: The Primary's flush to object storage is overdue, so committed records exist only on the nodes.
+      message: The Primary's flush to object storage is overdue, so committed records exist only on the nodes. Wait until it has flushed.
     - signal: elector
       only-with-leader: true
-      message: "{member} is the Elector. Restarting it also takes the Primary down and can leave the Replicas degraded."
+      message: >-
+        {member} is the Elector. Restarting it also takes the Primary down and can leave the Replicas degraded. This lasts until another
+        node is the Elector, so plan for a write outage.
   warn:
     - signal: leads
       message: The Replicas can degrade when they lose the Primary, and then each needs a restart too.

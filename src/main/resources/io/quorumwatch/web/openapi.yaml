@@ -927,6 +927,7 @@ components:
               headline: {type: [string, "null"], description: 'The cause as part of a sentence, such as "etcd-2 has stopped".'}
               disruptive: {type: boolean, description: "Whether the next step stops a member that serves, or can lose data."}
               alternative: {type: boolean, description: Whether it is only another possible explanation.}
+              restarts: {type: array, items: {type: string}, description: "The members that the next step restarts, or lets the reader choose from."}
               unknown: {type: array, items: {type: string}}
               next: {type: string, description: The next command or step.}
     Health:
@@ -1070,7 +1071,7 @@ components:
         reason:
           enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated,
                  ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member, reserved,
-                 unstable, already-failing, no-successor, needed-to-commit, setting-unknown, may-be-running]
+                 unstable, already-failing, no-successor, needed-to-commit, setting-unknown, may-be-running, recommended]
         message: {type: string, description: "The reason in plain language, followed by the warnings."}
         reservation:
           type: object

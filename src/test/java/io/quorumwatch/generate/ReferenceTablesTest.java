@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Availability;
+import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.SignalNeeds;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.ConfigProblem;
@@ -59,13 +60,19 @@ class ReferenceTablesTest {
     }
 
     private static StringBuilder conditions(RuleSet rules) {
-        StringBuilder table = table("Condition", "Meaning", "Severity", "Causes 503", "Limits", "Component");
+        StringBuilder table =
+                table("Condition", "Meaning", "Severity", "Causes 503", "Blocks restarts", "Limits", "Component");
         for (String key : new TreeSet<>(rules.conditions())) {
             table.append(row(
                     "`" + key + "`",
                     meaning(rules, key),
                     rules.severities(key),
                     rules.plan().availability(key) == Availability.AFFECTED ? "" : "yes",
+                    switch (RestartPolicy.worsenedByRestart(rules.plan().catalogue(), key)) {
+                        case ANY -> "yes";
+                        case PEER -> "of peers";
+                        case NONE -> "";
+                    },
                     limits(rules, key),
                     rules.spec(key).concern().word()));
         }

@@ -214,6 +214,7 @@ class NewsTest {
                 false,
                 headline,
                 false,
-                false);
+                false,
+                List.of());
     }
 }

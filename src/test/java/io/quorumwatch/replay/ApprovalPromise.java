@@ -10,11 +10,30 @@ import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** No restart is approved against what the members themselves report. */
 public final class ApprovalPromise {
 
+    private static final Pattern END =
+            Pattern.compile("(?i)this ends|until| first\\b|\\b(run `|check its|give each|set the)");
+
     private ApprovalPromise() {}
+
+    /** A recommended restart leaves a running majority, and a refusal says when it ends or what to do. */
+    public static void check(ClusterState state, String member, RestartAdvice advice) {
+        if (advice.reason() == Reason.RECOMMENDED) {
+            assertThat(state.members())
+                    .filteredOn(other -> other.up()
+                            && !other.name().equals(member)
+                            && state.membership().voters().contains(other.name()))
+                    .as(member)
+                    .hasSizeGreaterThanOrEqualTo(advice.majority());
+        }
+        if (!advice.safe()) {
+            assertThat(advice.message()).containsPattern(END);
+        }
+    }
 
     public static void check(ClusterState state, Function<String, RestartAdvice> advice) {
         List<ObservedMember> voters = state.members().stream()

@@ -104,7 +104,8 @@ class RestartProofTest {
         model.run(35);
         assertThat(model.firing()).containsExactly("quorum-margin");
         assertThat(model.advice(model.leader()).message())
-                .isEqualTo("No serving follower is eligible to take over from m0. See the tag eligible.");
+                .isEqualTo(
+                        "No serving follower is eligible to take over from m0. See the tag eligible. This ends when a successor is ready.");
         assertThat(model.advice(follower).reason()).isEqualTo(Reason.TOLERATED);
     }
 
@@ -129,7 +130,8 @@ class RestartProofTest {
         model.unreadable = "needed";
         model.run(1);
         assertThat(model.advice(model.leader()).message())
-                .isEqualTo("Cannot read strict mode, which decides whether writes continue without m0.");
+                .isEqualTo(
+                        "Cannot read strict mode, which decides whether writes continue without m0. This ends when the agent can read it; see `quorumwatch check --live`.");
     }
 
     @Test

@@ -14,6 +14,15 @@ import org.junit.jupiter.api.Test;
 class RestartRecordingsTest {
 
     @Test
+    void membersMayRestartToRaiseAnExhaustedQuota() {
+        Replayed full = Replayed.of("findings/etcd/nospace-advice");
+
+        assertThat(full.firingAt(12)).contains("database-full");
+        assertThat(full.adviceAt(12, "m0").reason()).isEqualTo(RestartAdvice.Reason.RECOMMENDED);
+        assertThat(full.incidentAt(12).firstCause().restarts()).containsExactly("m0", "m1", "m2");
+    }
+
+    @Test
     void aRefusalNamesTheVotersThatAreNotWatched() {
         assertThat(Replayed.of("findings/etcd/grow-to-five").adviceAt(55, "m1").message())
                 .contains("Not watched, and so not counted: m3, m4.");

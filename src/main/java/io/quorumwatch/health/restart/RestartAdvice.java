@@ -1,5 +1,7 @@
 package io.quorumwatch.health.restart;
 
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.Word;
 import io.quorumwatch.health.ClusterSnapshot;
@@ -7,12 +9,14 @@ import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a member can be restarted now, and why. Missing evidence counts against a restart.
  *
  * <p>The promise: a voter is approved only if the cluster's own counts agree that it is not running, or if the cluster serves and those that remain
- * form a quorum with an eligible leader and the followers that it needs to commit. Only a repair that the profile declares is exempt.
+ * form a quorum with an eligible leader and the followers that it needs to commit. A restart that an incident recommends needs that quorum
+ * too, but the cluster need not serve. Only a repair that the profile declares is exempt.
  *
  * @param voters the number of voters, including those that are not configured
  * @param majority how many of them a quorum needs
@@ -59,7 +63,8 @@ public record RestartAdvice(
         NO_SUCCESSOR(false),
         NEEDED_TO_COMMIT(false),
         SETTING_UNKNOWN(false),
-        MAY_BE_RUNNING(false);
+        MAY_BE_RUNNING(false),
+        RECOMMENDED(true);
 
         private final boolean safe;
 
@@ -99,11 +104,23 @@ public record RestartAdvice(
     /** The same, with the health of the cluster's DCS. The other methods treat it as unknown. */
     public static RestartAdvice of(
             ClusterSnapshot cluster, String name, Instant now, Instant notBefore, DcsHealth dcs) {
-        return new RestartCheck(cluster.state(), cluster.verdicts(), dcs, name, now).advise(notBefore);
+        return of(cluster, name, now, notBefore, dcs, null);
+    }
+
+    /** The same, with the cluster's open incident, whose steps may recommend the restart. */
+    public static RestartAdvice of(
+            ClusterSnapshot cluster,
+            String name,
+            Instant now,
+            Instant notBefore,
+            DcsHealth dcs,
+            @Nullable Incident incident) {
+        List<RankedCause> causes = incident == null ? List.of() : incident.causes();
+        return new RestartCheck(cluster.state(), cluster.verdicts(), causes, dcs, name, now).advise(notBefore);
     }
 
     static RestartAdvice of(ClusterState state, List<Verdict> verdicts, String name, Instant now) {
-        return new RestartCheck(state, verdicts, DcsHealth.UNKNOWN, name, now).advise(Instant.MIN);
+        return new RestartCheck(state, verdicts, List.of(), DcsHealth.UNKNOWN, name, now).advise(Instant.MIN);
     }
 
     /** This advice, turned into a refusal by another caller's reservation. */

@@ -35,7 +35,7 @@ public final class RestartCaveats {
             return causes;
         }
         Function<String, @Nullable String> obstacles =
-                member -> new RestartCheck(state, verdicts.get(), dcs, member, now).obstacle();
+                member -> new RestartCheck(state, verdicts.get(), causes, dcs, member, now).obstacle();
         List<RankedCause> result = new ArrayList<>();
         for (RankedCause cause : causes) {
             // One caveat is enough: the operator must check each member anyway.
@@ -45,7 +45,7 @@ public final class RestartCaveats {
                     .map(choices -> caveat(choices, obstacles))
                     .filter(Objects::nonNull)
                     .findFirst()
-                    .map(caveat -> cause.withNext(cause.next() + " " + caveat, cause.disruptive()))
+                    .map(caveat -> cause.withNote(caveat))
                     .orElse(cause));
         }
         return result;

@@ -2,6 +2,7 @@ package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
@@ -11,8 +12,6 @@ import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Reachability;
-import io.quorumwatch.state.Serving;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** Runs the checks behind one {@link RestartAdvice}, in order. The first that applies decides. */
 final class RestartCheck {
 
-    /** A shorter failure may be one flap. A restart would erase the member's history, and hide that the next one is due. */
-    private static final Duration LASTING_FAILURE = Duration.ofSeconds(30);
-
     /** The parameter that names the cluster's DCS. */
     private static final String DCS = "dcs";
 
@@ -38,9 +34,17 @@ final class RestartCheck {
     private final ObservedMember target;
     private final RestartQuorum quorum;
     private final RestartPolicy policy;
+    private final Recommendation recommendation;
+    private final RestartText text;
     private final Instant now;
 
-    RestartCheck(ClusterState state, List<Verdict> verdicts, DcsHealth dcsHealth, String name, Instant now) {
+    RestartCheck(
+            ClusterState state,
+            List<Verdict> verdicts,
+            List<RankedCause> causes,
+            DcsHealth dcsHealth,
+            String name,
+            Instant now) {
         ObservedMember member = state.member(name);
         if (member == null) {
             throw new IllegalArgumentException("no such member: " + name);
@@ -52,6 +56,8 @@ final class RestartCheck {
         conditions = new RestartConditions(state.plan(), verdicts, now);
         quorum = new RestartQuorum(state, conditions, member, now);
         policy = RestartPolicy.of(state.plan().catalogue());
+        recommendation = new Recommendation(causes, state, member, quorum, now);
+        text = new RestartText(state, member, quorum, now);
     }
 
     RestartAdvice advise(Instant notBefore) {
@@ -66,11 +72,30 @@ final class RestartCheck {
                 .or(this::checkProfile)
                 .or(this::checkRepair)
                 .or(this::checkSuccession)
-                .or(this::checkFailing)
-                .or(this::checkCluster)
-                .or(this::checkQuorum)
-                .or(this::checkService)
+                .or(() -> checkHealth()
+                        .map(advice ->
+                                advice.safe() ? advice : checkRecommendation().orElse(advice)))
                 .orElseGet(() -> advice(Reason.TOLERATED, List.of()));
+    }
+
+    private Optional<RestartAdvice> checkHealth() {
+        return checkFailing().or(this::checkCluster).or(this::checkQuorum).or(this::checkService);
+    }
+
+    /** Empty unless a step recommends the restart, and it leaves a majority or is a repair that the profile declares. */
+    private Optional<RestartAdvice> checkRecommendation() {
+        List<RestartPolicy.Repair> repairs =
+                policy.repairs().stream().filter(recommendation::allowsRepair).toList();
+        if (recommendation.causes().isEmpty() || (repairs.isEmpty() && !recommendation.leavesMajority())) {
+            return Optional.empty();
+        }
+        Predicate<Verdict> tolerated =
+                verdict -> (recommendation.explains(verdict) && !conditions.isDataAtRisk(verdict))
+                        || repairs.stream().anyMatch(repair -> repair.despite().contains(verdict.condition()));
+        return checkRejoin(tolerated)
+                .or(this::checkRoles)
+                .or(() -> Optional.of(advice(
+                        Reason.RECOMMENDED, List.of(), text.recommended(recommendation.causes(), repairs.isEmpty()))));
     }
 
     /** Why the restart is refused and what to do first, in words that rarely change; null if it is safe. */
@@ -179,7 +204,8 @@ final class RestartCheck {
                 .map(obstacle -> advice(
                         obstacle.reason(),
                         names(obstacle.members(), member -> true),
-                        state.plan().text().render(obstacle.explanation(), target.name())));
+                        state.plan().text().render(obstacle.explanation(), target.name()) + " "
+                                + RefusalEnd.of(obstacle.reason(), state.plan())));
     }
 
     private List<String> warnings() {
@@ -221,13 +247,7 @@ final class RestartCheck {
 
     /** Restarting a member that has long served nobody costs nothing, if all the others serve without it. */
     private Optional<RestartAdvice> checkFailing() {
-        Serving serving = state.serving(target.name(), now);
-        boolean failing = serving.reason() != null
-                && serving.reason().isOwnFault()
-                && !now.isBefore(
-                        Objects.requireNonNullElse(serving.since(), now).plus(LASTING_FAILURE))
-                && target.reachability(now) != Reachability.REFUSED;
-        if (!failing
+        if (now.isBefore(quorum.targetFailureConfirmedAt())
                 || !unreliablePeers().isEmpty()
                 || quorum.remaining() < quorum.majority()
                 || leaders().stream()
@@ -236,9 +256,7 @@ final class RestartCheck {
                         != 1) {
             return Optional.empty();
         }
-        return refuse(Reason.CERTIFICATE_EXPIRED, voters(this::hasExpiredCertificate))
-                .or(() -> checkConditions(verdict -> conditions.mayFollowFrom(target.name(), verdict)))
-                .or(() -> refuse(Reason.MEMBERSHIP_UNKNOWN, conflictingLists()))
+        return checkRejoin(verdict -> conditions.mayFollowFrom(target.name(), verdict))
                 .or(this::checkRoles)
                 .or(this::checkService)
                 .or(() -> Optional.of(advice(Reason.ALREADY_FAILING, List.of())));
@@ -249,7 +267,10 @@ final class RestartCheck {
         return Optional.ofNullable(state.service(now).reason())
                 .filter(reason -> quorum.mayVote(target))
                 .map(reason -> advice(
-                        Reason.NOT_SERVING, List.of(), "The cluster is not known to serve (" + reason.word() + ")."));
+                        Reason.NOT_SERVING,
+                        List.of(),
+                        "The cluster is not known to serve (" + reason.word() + "). "
+                                + RefusalEnd.of(Reason.NOT_SERVING, state.plan())));
     }
 
     private List<String> unreliablePeers() {
@@ -262,8 +283,13 @@ final class RestartCheck {
                         Reason.NOT_CAUGHT_UP,
                         voters(voter -> quorum.role(voter) == MemberState.BOOTING
                                 || quorum.role(voter) == MemberState.CATCHING_UP))
-                .or(() -> refuse(Reason.CERTIFICATE_EXPIRED, voters(this::hasExpiredCertificate)))
-                .or(() -> checkConditions(verdict -> false))
+                .or(() -> checkRejoin(verdict -> false));
+    }
+
+    /** Checks what can keep the restarted member out, or get worse while it is away. */
+    private Optional<RestartAdvice> checkRejoin(Predicate<Verdict> tolerated) {
+        return refuse(Reason.CERTIFICATE_EXPIRED, voters(this::hasExpiredCertificate))
+                .or(() -> checkConditions(tolerated))
                 .or(() -> refuse(Reason.MEMBERSHIP_UNKNOWN, conflictingLists()));
     }
 
@@ -287,8 +313,18 @@ final class RestartCheck {
         List<String> learners = names(quorum.replicas(), member -> !quorum.mayVote(member));
         Predicate<Verdict> ignored =
                 tolerated.or(verdict -> verdict.subject() != null && learners.contains(verdict.subject()));
-        return refuse(Reason.CONDITION_TRUE, conditions.active(ignored))
-                .or(() -> refuse(Reason.UNKNOWN, conditions.unknown(ignored)));
+        List<Verdict> active = conditions.active(target.name(), ignored);
+        if (active.isEmpty()) {
+            return refuse(Reason.UNKNOWN, keys(conditions.unknown(target.name(), ignored)));
+        }
+        return Optional.of(advice(
+                Reason.CONDITION_TRUE,
+                keys(active),
+                text.explain(Reason.CONDITION_TRUE, keys(active)) + " " + RefusalEnd.of(active, state.plan(), now)));
+    }
+
+    private static List<String> keys(List<Verdict> verdicts) {
+        return verdicts.stream().map(Verdict::condition).distinct().toList();
     }
 
     private Optional<RestartAdvice> checkQuorum() {
@@ -331,7 +367,8 @@ final class RestartCheck {
     }
 
     private RestartAdvice advice(Reason reason, List<String> blocking) {
-        return advice(reason, blocking, new RestartText(state, target, quorum, now).explain(reason, blocking));
+        return advice(
+                reason, blocking, (text.explain(reason, blocking) + " " + RefusalEnd.of(reason, state.plan())).strip());
     }
 
     private RestartAdvice advice(Reason reason, List<String> blocking, String explanation) {

@@ -34,9 +34,10 @@ final class RestartConditions {
         this.now = now;
     }
 
-    /** The keys of the conditions that are firing or about to fire. */
-    List<String> active(Predicate<Verdict> tolerated) {
-        return keys(
+    /** The conditions that are firing or about to fire, and that restarting the member can worsen. */
+    List<Verdict> active(String member, Predicate<Verdict> tolerated) {
+        return select(
+                member,
                 tolerated,
                 verdict -> (verdict.firing() && verdict.severity() != Severity.INFO)
                         || (VITAL.contains(verdict.concern())
@@ -44,8 +45,9 @@ final class RestartConditions {
                                 && plan.firesBy(verdict, now.plus(Timing.SOON))));
     }
 
-    List<String> unknown(Predicate<Verdict> tolerated) {
-        return keys(
+    List<Verdict> unknown(String member, Predicate<Verdict> tolerated) {
+        return select(
+                member,
                 tolerated,
                 verdict -> verdict.state() == VerdictState.UNKNOWN
                         && VITAL.contains(verdict.concern())
@@ -54,9 +56,7 @@ final class RestartConditions {
 
     /** Whether the failure of this one member can explain the condition. Doubts about the data or the majority never count as such. */
     boolean mayFollowFrom(String member, Verdict verdict) {
-        if (Runbook.of(plan.catalogue()).isDataAtRisk(verdict.condition())
-                || Condition.QUORUM_LOST.isOf(verdict)
-                || Condition.LEADER_ABSENT.isOf(verdict)) {
+        if (isDataAtRisk(verdict) || Condition.QUORUM_LOST.isOf(verdict) || Condition.LEADER_ABSENT.isOf(verdict)) {
             return false;
         }
         return member.equals(verdict.subject())
@@ -87,16 +87,18 @@ final class RestartConditions {
         return null;
     }
 
-    private List<String> keys(Predicate<Verdict> tolerated, Predicate<Verdict> filter) {
-        Set<String> ignored = RestartPolicy.of(plan.catalogue()).ignored();
+    boolean isDataAtRisk(Verdict verdict) {
+        return Runbook.of(plan.catalogue()).isDataAtRisk(verdict.condition());
+    }
+
+    private List<Verdict> select(String member, Predicate<Verdict> tolerated, Predicate<Verdict> filter) {
         return verdicts.stream()
                 .filter(filter.and(tolerated.negate()))
                 // RestartSuccession decides which members such a cluster cannot do without.
                 .filter(verdict -> !(Condition.QUORUM_MARGIN.isOf(verdict)
                         && verdict.evidence().containsKey("limited_by")))
-                .map(Verdict::condition)
-                .filter(key -> !ignored.contains(key))
-                .distinct()
+                .filter(verdict -> RestartPolicy.worsenedByRestart(plan.catalogue(), verdict.condition())
+                        .appliesTo(member, verdict.subject()))
                 .toList();
     }
 }

@@ -11,7 +11,9 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Reachability;
+import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the voters that are certain to remain while one member restarts. Every doubt is resolved against the restart. */
 final class RestartQuorum {
+
+    /** A shorter failure may be one flap. A restart would erase the member's history, and hide that the next one is due. */
+    private static final Duration LASTING_FAILURE = Duration.ofSeconds(30);
 
     private static final String LEARNER_ROLE = "learner";
 
@@ -91,10 +96,22 @@ final class RestartQuorum {
 
     /** How many of {@link #serving()} certainly vote and are connected to a majority. */
     int remaining() {
-        List<ObservedMember> serving = serving();
+        return connected(serving());
+    }
+
+    /** The other voters that follow or are the leader and keep up, even if they reject their clients. */
+    List<ObservedMember> replicating() {
+        return voters().stream()
+                .filter(voter -> !voter.equals(target) && participates(voter))
+                .filter(voter -> !stoppedReplicating(voter) && !stoppedApplying(voter))
+                .toList();
+    }
+
+    /** How many of these voters certainly vote and are connected to a majority among them. */
+    int connected(List<ObservedMember> staying) {
         int linksNeeded = majority() - 1;
-        long connected = serving.stream()
-                .filter(voter -> linksWithin(voter, serving) >= linksNeeded)
+        long connected = staying.stream()
+                .filter(voter -> linksWithin(voter, staying) >= linksNeeded)
                 .count();
         // If committee-size is lower than the number of apparent voters, some of them are learners.
         int hiddenLearners = Math.max(0, voters().size() - membership.votes());
@@ -191,6 +208,15 @@ final class RestartQuorum {
                         <= responding.stream()
                                 .filter(other -> mayBeLinked(peer, other))
                                 .count();
+    }
+
+    /** When the running target will have failed for longer than one flap takes; {@link Instant#MAX} if it has no fault of its own. */
+    Instant targetFailureConfirmedAt() {
+        Serving serving = state.serving(target.name(), now);
+        boolean failing = serving.reason() != null
+                && serving.reason().isOwnFault()
+                && target.reachability(now) != Reachability.REFUSED;
+        return failing ? Objects.requireNonNullElse(serving.since(), now).plus(LASTING_FAILURE) : Instant.MAX;
     }
 
     /** Whether the member responds, but clients cannot use it. */

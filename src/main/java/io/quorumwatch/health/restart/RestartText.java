@@ -44,7 +44,8 @@ final class RestartText {
                                 + (quorum.role(member) == MemberState.BOOTING
                                         ? " is still starting."
                                         : render(" is behind the {term:leader}.")));
-            case CONDITION_TRUE -> "Conditions are firing or about to fire: " + names + "." + failingPeers();
+            case CONDITION_TRUE ->
+                "Conditions are firing or about to fire: " + names + "." + failingPeers() + briefFailure();
             case UNKNOWN -> "Conditions cannot be evaluated: " + names + ".";
             case NO_VOTE -> target.name() + " does not vote.";
             case NO_SINGLE_LEADER ->
@@ -74,9 +75,25 @@ final class RestartText {
                 target.name() + " refuses the agent's connections, but may be running: "
                         + render(Objects.requireNonNull(quorum.doubtThatTargetIsDown()))
                         + ". Check its process and its monitoring port. If it is stopped, starting it is safe.";
-            case PROFILE_CONSTRAINT, RESERVED, NO_SUCCESSOR, NEEDED_TO_COMMIT, SETTING_UNKNOWN ->
+            case PROFILE_CONSTRAINT, RESERVED, NO_SUCCESSOR, NEEDED_TO_COMMIT, SETTING_UNKNOWN, RECOMMENDED ->
                 throw new IllegalArgumentException(reason + " brings its own text");
         };
+    }
+
+    String recommended(List<String> causes, boolean leavesMajority) {
+        return "The next step for " + String.join(" and ", causes) + " restarts " + target.name()
+                + (leavesMajority
+                        ? ", and a majority stays without it."
+                        : render(", and the {term:cluster} already does not serve."))
+                + " Follow that step: `quorumwatch explain " + state.plan().watched() + "`.";
+    }
+
+    private String briefFailure() {
+        Instant confirmed = quorum.targetFailureConfirmedAt();
+        return now.isBefore(confirmed) && !confirmed.equals(Instant.MAX)
+                ? " " + target.name() + " has only just failed; if that lasts, ask again after "
+                        + confirmed.truncatedTo(ChronoUnit.SECONDS) + "."
+                : "";
     }
 
     private String staleness(ObservedMember member) {
@@ -133,9 +150,11 @@ final class RestartText {
     }
 
     private String notServing(List<String> names) {
+        boolean proven =
+                names.stream().allMatch(name -> state.serving(name, now).fails());
         return members(names).stream()
                 .map(member -> member.name() + " (" + symptom(member) + ")")
-                .collect(Collectors.joining(", ", "Not serving clients: ", "."));
+                .collect(Collectors.joining(", ", proven ? "Not serving clients: " : "May not serve clients: ", "."));
     }
 
     private String symptom(ObservedMember member) {

@@ -46,7 +46,12 @@ final class CauseReport {
     /** Candidates with the same key are reported as one cause with several subjects. */
     private record GroupKey(String cause, Likelihood likelihood, Headlines.Phase phase, boolean voter) {}
 
-    private record NextStep(String text, boolean disruptive) {}
+    private record NextStep(String text, boolean disruptive, List<String> restarts) {
+
+        static NextStep harmless(String text) {
+            return new NextStep(text, false, List.of());
+        }
+    }
 
     CauseReport(CaseFile file, CauseHistory history, Settlement settlement, Instant now) {
         this.settlement = settlement;
@@ -65,17 +70,18 @@ final class CauseReport {
                 ? afterRecovery(group, ranking.candidates(), firing)
                 : stepsWithNotes(group, ranking);
         List<List<String>> recommended = renderer.takeRestarts();
+        List<String> declared = renderer.takeDeclaredRestarts();
         boolean disruptive = renderer.takeDestructive()
                 || group.stream().anyMatch(each -> fences(each, ranking))
                 || recommended.stream()
                         .flatMap(List::stream)
                         .anyMatch(member -> file.state().serving(member, now).serves());
         if (disruptive && !group.stream().allMatch(settlement::allowsDisruptiveStep)) {
-            return new NextStep(renderer.render(Step.of("unknown.unsettled")), false);
+            return NextStep.harmless(renderer.render(Step.of("unknown.unsettled")));
         }
         String next = (recommended.isEmpty() ? "" : restartWarning(group.get(0))) + text;
         restarts.computeIfAbsent(next, key -> new ArrayList<>()).addAll(recommended);
-        return new NextStep(next, disruptive);
+        return new NextStep(next, disruptive, declared);
     }
 
     /** Fencing stops a member, but declares no restart because it must not wait for restart advice. */
@@ -116,7 +122,7 @@ final class CauseReport {
         return report(
                 ranking,
                 each -> !each.is(Cause.UNKNOWN) && !settlement.wasNamed(each),
-                group -> new NextStep(("The incident is resolved. " + followUp(group.get(0))).strip(), false));
+                group -> NextStep.harmless(("The incident is resolved. " + followUp(group.get(0))).strip()));
     }
 
     /** Causes from the journal. A step that may be destructive is withheld, because its precondition has not been observed again. */
@@ -125,7 +131,7 @@ final class CauseReport {
             return causes;
         }
         String step = renderer.render(Step.of("unknown.restored"));
-        return causes.stream().map(cause -> cause.withNext(step, false)).toList();
+        return causes.stream().map(cause -> cause.withHarmlessStep(step)).toList();
     }
 
     /** The templates of all steps in this report. */
@@ -165,7 +171,8 @@ final class CauseReport {
                     key.phase() == Headlines.Phase.ENDED,
                     headline,
                     next.disruptive(),
-                    group.stream().allMatch(isAlternative)));
+                    group.stream().allMatch(isAlternative),
+                    next.restarts()));
         });
         return causes;
     }

@@ -108,7 +108,8 @@ public final class NotReadyCause {
                 cause.recovered(),
                 cause.headline(),
                 cause.disruptive(),
-                cause.alternative());
+                cause.alternative(),
+                cause.restarts());
     }
 
     private static RankedCause own(

@@ -2,6 +2,8 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.catalogue.runbook.Remedy;
+import io.quorumwatch.catalogue.runbook.Restarts;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,6 +29,7 @@ final class StepRenderer {
     private final Preconditions preconditions;
     private final Set<String> templates = new HashSet<>();
     private final List<List<String>> restarts = new ArrayList<>();
+    private final Set<String> declaredRestarts = new TreeSet<>();
     private boolean destructive;
 
     StepRenderer(CaseFile file, Instant now) {
@@ -59,6 +63,13 @@ final class StepRenderer {
     List<List<String>> takeRestarts() {
         List<List<String>> taken = List.copyOf(restarts);
         restarts.clear();
+        return taken;
+    }
+
+    /** Returns and forgets the members among {@link #takeRestarts} whose restart is declared, and not merely possible. */
+    List<String> takeDeclaredRestarts() {
+        List<String> taken = List.copyOf(declaredRestarts);
+        declaredRestarts.clear();
         return taken;
     }
 
@@ -109,7 +120,11 @@ final class StepRenderer {
                     .ifPresent(id -> details.put("identity", id));
         }
         String text = new StepTemplate(file.plan(), member, leader, details).render(step.remedy(), remedy.template());
-        restarts.addAll(restarts(remedy, member.name(), text));
+        List<List<String>> recommended = restarts(remedy, member.name(), text);
+        restarts.addAll(recommended);
+        if (remedy.restarts() != Restarts.UNDECLARED && !step.remedy().equals(Runbook.RESTART_WARNING)) {
+            recommended.forEach(declaredRestarts::addAll);
+        }
         return text;
     }
 

@@ -16,6 +16,7 @@ import io.quorumwatch.catalogue.ProfileCondition;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.catalogue.WorsenedByRestart;
 import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.config.NumberRange;
 import io.quorumwatch.config.ProfileFiles;
@@ -119,6 +120,7 @@ final class CatalogueParser {
                 "audience",
                 "availability",
                 "second-opinion",
+                "worsened-by-restart",
                 "summary",
                 "description",
                 "remedy",
@@ -207,6 +209,7 @@ final class CatalogueParser {
                 "clear-after",
                 "availability",
                 "second-opinion",
+                "worsened-by-restart",
                 "summary",
                 "description",
                 "remedy",
@@ -257,7 +260,8 @@ final class CatalogueParser {
                 node.has("explains") ? explains : base.explains(),
                 rule != null || node.has("needs") ? needs : base.needs(),
                 rule,
-                node.has("second-opinion") ? node.get("second-opinion").flag() : base.secondOpinion());
+                node.has("second-opinion") ? node.get("second-opinion").flag() : base.secondOpinion(),
+                node.get("worsened-by-restart").oneOf(List.of(WorsenedByRestart.values()), base.worsenedByRestart()));
     }
 
     private String template(ProfileNode node, @Nullable ThresholdRule rule) {

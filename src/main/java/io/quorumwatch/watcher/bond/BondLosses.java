@@ -9,11 +9,13 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts how often each member lost a bond to a peer that was there and had not just started: a bond that ends because one of its ends
@@ -195,6 +197,15 @@ final class BondLosses {
     List<Instant> times(MemberView member, Instant now) {
         EventWindow window = losses.get(member.name());
         return window == null ? List.of() : window.times(now);
+    }
+
+    /** When the member's latest loss stops counting; null if none counts. */
+    @Nullable
+    Instant countedUntil(MemberView member, Instant now) {
+        return times(member, now).stream()
+                .max(Comparator.naturalOrder())
+                .map(latest -> latest.plus(WINDOW))
+                .orElse(null);
     }
 
     Instant nextLeaving(Instant now) {

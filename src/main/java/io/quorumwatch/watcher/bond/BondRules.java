@@ -128,6 +128,7 @@ public final class BondRules implements Rules {
                 .number("losses_in_10_minutes", lost)
                 .number("limit", plan.limit(Limit.BOND_LOSSES))
                 .times(losses.times(member, now))
+                .with(Figures.STANDS_UNTIL, losses.countedUntil(member, now))
                 .get();
         if (!member.joined(now)) {
             UnknownReason why = notJoined(now, member);

@@ -1,5 +1,6 @@
 package io.quorumwatch.watcher.member;
 
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Severity;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a member keeps restarting, by its scrapes or its log. A rolling restart does not count: one in which all members of a role
@@ -123,6 +125,7 @@ final class CrashLoopRules {
                 .with("role", member.role())
                 .with("says", member.page() == null ? null : member.page().complaint())
                 .times(restarts)
+                .with(Figures.STANDS_UNTIL, trueUntil(restarts, plan))
                 .get();
         boolean critical = restarts.size() >= plan.limit(Limit.STARTS_PAGE);
         if (!restarts.isEmpty() && (critical || recent >= plan.limit(Limit.STARTS_WARNING))) {
@@ -134,6 +137,15 @@ final class CrashLoopRules {
         } else {
             findings.reportUnknown(Condition.CRASH_LOOP, member.name(), whyUnknown(member), evidence);
         }
+    }
+
+    /** The latest time at which the condition is true if no further start follows; null if there are too few starts. */
+    private static @Nullable Instant trueUntil(List<Instant> restarts, WatchPlan plan) {
+        if (restarts.isEmpty() || restarts.size() < plan.limit(Limit.STARTS_WARNING)) {
+            return null;
+        }
+        return restarts.get(restarts.size() - 1)
+                .plus(restarts.size() >= plan.limit(Limit.STARTS_PAGE) ? StartHistory.WINDOW : WARNING_WINDOW);
     }
 
     private static UnknownReason whyUnknown(MemberView member) {

@@ -2,7 +2,9 @@ package io.quorumwatch.health.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.Committee;
@@ -15,7 +17,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,12 +34,15 @@ class RestartHistoriesTest {
         STOPPED
     }
 
-    @Test
-    void noApprovedRestartLosesTheMajority() {
+    /** With {@code misdiagnosed}, a step always recommends the restart of every member. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noApprovedRestartLosesTheMajority(boolean misdiagnosed) {
         Set<RestartAdvice.Reason> seen = EnumSet.noneOf(RestartAdvice.Reason.class);
         for (int seed = 0; seed < 60; seed++) {
             Random random = new Random(seed);
             Model model = new Model(random.nextInt(3) == 0 ? 5 : 3);
+            model.misdiagnosed = misdiagnosed;
             for (int episode = 0; episode < 3; episode++) {
                 // Nothing can foresee a new fault, so it begins while no restart is under way.
                 model.run(1 + random.nextInt(60), random, seen, seed);
@@ -65,6 +69,7 @@ class RestartHistoriesTest {
                         RestartAdvice.Reason.TOLERATED,
                         RestartAdvice.Reason.UNSTABLE,
                         RestartAdvice.Reason.ALREADY_FAILING);
+        assertThat(seen.contains(RestartAdvice.Reason.RECOMMENDED)).isEqualTo(misdiagnosed);
     }
 
     @ParameterizedTest
@@ -93,6 +98,7 @@ class RestartHistoriesTest {
         final Fault[] faults;
         final int[] restarts;
         int restarting = -1;
+        boolean misdiagnosed;
 
         private final long[] applied;
         private ClusterState state;
@@ -127,7 +133,10 @@ class RestartHistoriesTest {
         }
 
         RestartAdvice advice(int member) {
-            return RestartAdvice.of(state, List.of(), name(member), now);
+            List<RankedCause> causes = misdiagnosed
+                    ? List.of(RecommendedRestartTest.cause(Likelihood.VERY_LIKELY, name(member)))
+                    : List.of();
+            return new RestartCheck(state, List.of(), causes, DcsHealth.UNKNOWN, name(member), now).advise(Instant.MIN);
         }
 
         void restart(int member, int seconds) {

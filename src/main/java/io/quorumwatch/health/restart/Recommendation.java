@@ -1,0 +1,73 @@
+package io.quorumwatch.health.restart;
+
+import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.health.MemberState;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The causes whose steps recommend restarting one member. Their symptoms do not block that restart, because it is what ends them. A guess
+ * recommends nothing.
+ */
+final class Recommendation {
+
+    private final ClusterState state;
+    private final ObservedMember target;
+    private final RestartQuorum quorum;
+    private final Instant now;
+    private final List<RankedCause> causes;
+
+    Recommendation(
+            List<RankedCause> diagnosed, ClusterState state, ObservedMember target, RestartQuorum quorum, Instant now) {
+        this.state = state;
+        this.target = target;
+        this.quorum = quorum;
+        this.now = now;
+        causes = diagnosed.stream()
+                .filter(cause ->
+                        !cause.recovered() && !cause.alternative() && cause.likelihood() != Likelihood.POSSIBLE)
+                .filter(cause -> cause.restarts().contains(target.name()))
+                .toList();
+    }
+
+    List<String> causes() {
+        return causes.stream().map(RankedCause::cause).distinct().toList();
+    }
+
+    boolean explains(Verdict verdict) {
+        return causes.stream().anyMatch(cause -> cause.explains().contains(verdict.condition()));
+    }
+
+    /** Whether the cluster already does not serve, and no other voter is away, so that members restart one at a time. */
+    boolean allowsRepair(RestartPolicy.Repair repair) {
+        return causes.stream().anyMatch(cause -> cause.cause().equals(repair.cause()))
+                && state.service(now).fails()
+                && quorum.voters().stream().allMatch(voter -> voter.up() && quorum.role(voter) != MemberState.BOOTING);
+    }
+
+    /** Whether a stable majority stays. It must serve, unless the cluster already rejects its clients. */
+    boolean leavesMajority() {
+        if (state.leaders(now).size() != 1) {
+            return false;
+        }
+        if (state.service(now).fails()) {
+            return isMajority(quorum.replicating().stream()
+                    .filter(voter -> !now.isBefore(state.stability(voter.name()).unstableUntil())));
+        }
+        boolean mayFlap =
+                (quorum.isUnstable(target) || !target.up()) && now.isBefore(quorum.targetFailureConfirmedAt());
+        return !mayFlap
+                && state.service(now).serves()
+                && isMajority(quorum.serving().stream().filter(voter -> !quorum.isUnstable(voter)));
+    }
+
+    private boolean isMajority(Stream<ObservedMember> staying) {
+        return quorum.connected(staying.toList()) >= quorum.majority();
+    }
+}

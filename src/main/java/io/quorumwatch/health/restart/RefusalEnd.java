@@ -1,0 +1,76 @@
+package io.quorumwatch.health.restart;
+
+import io.quorumwatch.bus.Figures;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says when a refusal ends, or what ends it. */
+final class RefusalEnd {
+
+    private RefusalEnd() {}
+
+    /** Empty for an approval, and for a reason whose explanation has the details of its end. */
+    static String of(Reason reason, WatchPlan plan) {
+        return switch (reason) {
+            case NOT_LOOKED_YET, STALE -> "This ends with the next timely response.";
+            case NOT_CAUGHT_UP -> "This ends when every voter has caught up.";
+            case CONDITION_TRUE -> "This ends when the conditions clear" + see(plan);
+            case UNKNOWN -> "This ends when the agent has the data for them" + see(plan);
+            case NO_SINGLE_LEADER -> "This ends when the voters agree on one" + see(plan);
+            case MAJORITY_AT_RISK ->
+                "This ends when enough other voters are known to serve: restore or add one, or plan for an interruption.";
+            case NOT_SERVING -> "This ends when service is confirmed again" + see(plan);
+            case CERTIFICATE_EXPIRED ->
+                "This ends when the member presents a valid one. If that takes a restart, renew the certificates of all members before it.";
+            case NO_SUCCESSOR -> "This ends when a successor is ready.";
+            case NEEDED_TO_COMMIT ->
+                "This ends when another member can confirm commits, or fewer confirmations are required.";
+            case SETTING_UNKNOWN -> "This ends when the agent can read it; see `quorumwatch check --live`.";
+            case AMBIGUOUS_ADDRESS, MEMBERSHIP_UNKNOWN, PROFILE_CONSTRAINT, RESERVED, UNSTABLE, MAY_BE_RUNNING -> "";
+            case NO_VOTE, ALREADY_DOWN, TOLERATED, REPAIRS_MEMBER, ALREADY_FAILING, RECOMMENDED -> "";
+        };
+    }
+
+    /** For blocking conditions. Those that remember past events cannot be repaired, so the reader needs to know how long to wait. */
+    static String of(List<Verdict> blocking, WatchPlan plan, Instant now) {
+        if (blocking.stream().allMatch(Verdict::recovering)) {
+            long seconds = blocking.stream()
+                    .mapToLong(verdict -> recoveryPeriod(verdict, plan).toSeconds())
+                    .max()
+                    .orElse(0);
+            return "The fault is over, so this ends within " + seconds + " s.";
+        }
+        Stream<String> waits = blocking.stream()
+                .filter(verdict -> !verdict.recovering())
+                .flatMap(verdict -> expiry(verdict, plan, now).stream())
+                .distinct();
+        return Stream.concat(Stream.of(of(Reason.CONDITION_TRUE, plan)), waits).collect(Collectors.joining(" "));
+    }
+
+    private static Optional<String> expiry(Verdict verdict, WatchPlan plan, Instant now) {
+        return Optional.ofNullable(verdict.time(Figures.STANDS_UNTIL))
+                .filter(now::isBefore)
+                .map(until -> until.plus(recoveryPeriod(verdict, plan)).truncatedTo(ChronoUnit.SECONDS))
+                .map(until -> "Unless it recurs, " + verdict.condition() + " clears by " + until + ".");
+    }
+
+    private static Duration recoveryPeriod(Verdict verdict, WatchPlan plan) {
+        return Optional.ofNullable(plan.condition(verdict.condition()))
+                .map(plan::timing)
+                .map(Timing::clearAfter)
+                .orElse(Duration.ZERO);
+    }
+
+    private static String see(WatchPlan plan) {
+        return "; see `quorumwatch explain " + plan.watched() + "`.";
+    }
+}
