@@ -5,7 +5,6 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
@@ -48,6 +47,7 @@ final class ClusterScraper extends VerticleBase {
     private final IntakePools pools;
     private final ScrapeSettings settings;
     private final AgentClock clock;
+    private final RecentLag lag;
     private final List<ScrapeLoop> members = new ArrayList<>();
     private @Nullable Running running;
 
@@ -71,6 +71,7 @@ final class ClusterScraper extends VerticleBase {
         this.pools = pools;
         this.settings = settings;
         this.clock = clock;
+        lag = new RecentLag(clock, observer::backlog);
     }
 
     @Override
@@ -90,13 +91,7 @@ final class ClusterScraper extends VerticleBase {
                 url -> PeerHandshake.run(vertx, url, PeerCertificates.TIMEOUT),
                 () -> cluster.members(),
                 Objects.requireNonNullElse(cluster.options().probeEvery(), PeerCertificates.QUIET_INTERVAL));
-        ClusterChecks checks = new ClusterChecks(
-                vertx,
-                cluster,
-                reader,
-                settings,
-                clock,
-                () -> observer.backlog().compareTo(Runner.MAX_LAG) > 0);
+        ClusterChecks checks = new ClusterChecks(vertx, cluster, reader, settings, clock, lag::isOverloaded);
         UnaryOperator<Look> filter = follower == null ? UnaryOperator.identity() : follower::scraped;
         ScrapeLoop.Shared shared = new ScrapeLoop.Shared(fetching, checks, peers, filter, observer, publisher);
         addMembers(shared);
@@ -176,6 +171,7 @@ final class ClusterScraper extends VerticleBase {
 
     /** Only begins the looks: if it waited for them, the slowest member would delay the others' next tick. */
     private Future<?> tick(PollLoop.Tick tick) {
+        lag.onTick(tick.late());
         if (observer.backlog().toMillis()
                 > Math.max(
                         MIN_BACKLOG_MILLIS,
