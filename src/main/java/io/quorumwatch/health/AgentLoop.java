@@ -4,6 +4,7 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.time.PauseDetector;
 import java.time.Instant;
 import java.util.Map;
 
@@ -31,9 +32,9 @@ final class AgentLoop implements Component {
 
     @Override
     public ComponentHealth health(Instant now) {
-        if (!now.isBefore(doubt.pagesAfter())) {
+        if (!now.isBefore(PauseDetector.calmAt(doubt))) {
             if (doubt != AgentDoubt.NONE) {
-                since = doubt.pagesAfter();
+                since = PauseDetector.calmAt(doubt);
                 doubt = AgentDoubt.NONE;
             }
             // That a report is made at all is the loop's sign of life.

@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.time.PauseDetector;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
@@ -60,7 +61,7 @@ record Assessment(
     private boolean mayBeOwnTimeout(ConditionSpec condition, @Nullable String subject, Instant since) {
         if (!condition.equals(Condition.MEMBER_DOWN)
                 || subject == null
-                || !now.isBefore(doubt.pagesAfter())
+                || !now.isBefore(PauseDetector.calmAt(doubt))
                 || doubt.clockJumped()) {
             return false;
         }

@@ -29,17 +29,26 @@ public final class PauseDetector {
     /** How long after a doubt judges say {@code unknown}: until every member has been looked at again. */
     public static final Duration SETTLE = Duration.ofSeconds(3);
 
+    /** After a pause of this length, what the agent saw before is too old to continue from, however often it pauses. */
+    static final Duration LONG_PAUSE = Duration.ofSeconds(15);
+
     private static final long JUMP_MILLIS = JUMP.toMillis();
 
     private final long periodNanos;
     private @Nullable Instant lastWall;
     private long lastNanos;
+    private AgentDoubt lastPause = AgentDoubt.NONE;
 
     /**
      * @param period how often it is fed
      */
     public PauseDetector(Duration period) {
         this.periodNanos = period.toNanos();
+    }
+
+    /** Until when the agent counts as recently paused. In a series of pauses, it pages again before that. */
+    public static Instant calmAt(AgentDoubt doubt) {
+        return doubt.at().plus(CALM);
     }
 
     /** Takes both clocks, read together; returns the doubt that arises from them, or null when nothing is wrong. */
@@ -57,10 +66,27 @@ public final class PauseDetector {
         if (wall.isBefore(previousWall) || apart(previousWall, wall, passed)) {
             Duration divergence =
                     Duration.between(previousWall, wall).minusNanos(passed).abs();
+            lastPause = AgentDoubt.NONE;
             return doubt(wall, AgentDoubt.CLOCK_JUMPED, divergence);
         }
         Duration lost = Duration.ofNanos(passed - periodNanos);
-        return lost.compareTo(JUMP) >= 0 ? doubt(wall, AgentDoubt.PAUSED, lost) : null;
+        if (lost.compareTo(JUMP) < 0) {
+            return null;
+        }
+        boolean repeated = lost.compareTo(LONG_PAUSE) < 0 && wall.isBefore(calmAt(lastPause));
+        lastPause = repeated ? repeatedPause(wall, lost) : doubt(wall, AgentDoubt.PAUSED, lost);
+        return lastPause;
+    }
+
+    /**
+     * An agent that keeps pausing must still page, so only the first pause of a series delays pages. After that delay, a pause suspends
+     * evaluation only if the agent runs long enough between pauses to resume it.
+     */
+    private AgentDoubt repeatedPause(Instant at, Duration lost) {
+        Duration ran = Duration.between(lastPause.at(), at).minus(lost);
+        boolean settles = at.isBefore(lastPause.pagesAfter()) || ran.compareTo(SETTLE.multipliedBy(3)) >= 0;
+        return new AgentDoubt(
+                at, settles ? at.plus(SETTLE) : at, lastPause.pagesAfter(), AgentDoubt.PAUSED, lost.toMillis());
     }
 
     private static boolean apart(Instant before, Instant now, long passedNanos) {

@@ -473,13 +473,13 @@ class HealthLedgerTest {
     @Test
     void doubtsItsLoopUntilTheCalmPeriodIsOver() {
         HealthScene scene = watching(Concern.LEADER).at(2).says(ok());
-        AgentDoubt doubt = new AgentDoubt(second(2), second(5), second(10), "paused", 2500);
+        AgentDoubt doubt = new AgentDoubt(second(2), second(5), second(32), "paused", 2500);
         assertThat(scene.ledger.doubt(doubt)).isTrue();
         scene.shows("agent/loop", AFFECTED, "paused").aggregates(AFFECTED, "agent/loop");
-        scene.at(9.999).shows("agent/loop", AFFECTED, "paused");
+        scene.at(31.999).says(ok()).shows("agent/loop", AFFECTED, "paused");
         assertThat(scene.component("agent/loop").details()).containsEntry("lost_ms", 2500L);
-        scene.at(10).isReady("agent/loop").aggregates(READY);
-        assertThat(scene.component("agent/loop").since()).isEqualTo(second(10));
+        scene.at(32).isReady("agent/loop").aggregates(READY);
+        assertThat(scene.component("agent/loop").since()).isEqualTo(second(32));
     }
 
     @Test

@@ -6,6 +6,8 @@ import io.quorumwatch.bus.AgentDoubt;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PauseDetectorTest {
 
@@ -36,6 +38,37 @@ class PauseDetectorTest {
         assertThat(observeAfter(PERIOD.plusMillis(2000)))
                 .isEqualTo(new AgentDoubt(
                         time.wall(), time.wall().plusSeconds(3), time.wall().plusSeconds(30), "paused", 2000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 4, 0", "5, 2, 0", "20, 3, 3"})
+    void anAgentThatKeepsPausingEvaluatesAndPagesAgain(int runSeconds, int pauseSeconds, int settleSeconds) {
+        assertThat(observe()).isNull();
+        AgentDoubt first = pauseAfterRunning(runSeconds, pauseSeconds);
+        AgentDoubt latest = first;
+        for (int pause = 0; pause < 20; pause++) {
+            latest = pauseAfterRunning(runSeconds, pauseSeconds);
+            assertThat(latest.pagesAfter()).isEqualTo(first.pagesAfter());
+        }
+        assertThat(latest.until()).isEqualTo(time.wall().plusSeconds(settleSeconds));
+        assertThat(PauseDetector.calmAt(latest)).isEqualTo(time.wall().plusSeconds(30));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 2", "1, 15"})
+    void aSeparateOrLongPauseDelaysPagesAgain(int runSeconds, int pauseSeconds) {
+        assertThat(observe()).isNull();
+        assertThat(pauseAfterRunning(1, 2)).isNotNull();
+
+        assertThat(pauseAfterRunning(runSeconds, pauseSeconds).pagesAfter())
+                .isEqualTo(time.wall().plusSeconds(30));
+    }
+
+    private @Nullable AgentDoubt pauseAfterRunning(int runSeconds, int pauseSeconds) {
+        for (int second = 0; second < runSeconds; second++) {
+            assertThat(observeAfter(Duration.ofSeconds(1))).isNull();
+        }
+        return observeAfter(PERIOD.plusSeconds(pauseSeconds));
     }
 
     @Test

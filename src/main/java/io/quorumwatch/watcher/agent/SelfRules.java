@@ -12,6 +12,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.Rules;
+import io.quorumwatch.time.PauseDetector;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -60,7 +61,7 @@ public final class SelfRules implements Rules {
                 .with("kind", doubt.reason())
                 .number("lost_ms", doubt.lostMillis())
                 .get();
-        if (now.isBefore(doubt.pagesAfter())) {
+        if (now.isBefore(PauseDetector.calmAt(doubt))) {
             findings.reportTrue(WATCHER_PAUSED, null, doubt.at(), pause);
         } else {
             findings.reportFalse(WATCHER_PAUSED, null, pause);
@@ -80,6 +81,7 @@ public final class SelfRules implements Rules {
 
     @Override
     public Instant nextDeadline(Instant now) {
-        return doubt.pagesAfter().isAfter(now) ? doubt.pagesAfter() : Instant.MAX;
+        Instant calmAt = PauseDetector.calmAt(doubt);
+        return calmAt.isAfter(now) ? calmAt : Instant.MAX;
     }
 }
