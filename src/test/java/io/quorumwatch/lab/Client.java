@@ -13,25 +13,31 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 
-/** The ground truth: starts a write through each member every second, whether or not the previous one has ended. */
+/** The ground truth: {@linkplain Cluster#use uses} each member every second, whether or not the previous request has ended. */
 final class Client implements AutoCloseable {
 
     private final Map<String, Queue<Write>> writes = new TreeMap<>();
+    private final Map<String, Queue<Write>> uses = new TreeMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Undo schedule;
 
     Client(Cluster cluster) {
         List<Host> members = cluster.testbed().hosts();
         members.forEach(member -> writes.put(member.name(), new ConcurrentLinkedQueue<>()));
+        members.forEach(member -> uses.put(member.name(), new ConcurrentLinkedQueue<>()));
         schedule = Time.repeat(
-                Duration.ofSeconds(1), () -> members.forEach(member -> threads.execute(() -> write(cluster, member))));
+                Duration.ofSeconds(1), () -> members.forEach(member -> threads.execute(() -> use(cluster, member))));
     }
 
-    private void write(Cluster cluster, Host member) {
+    private void use(Cluster cluster, Host member) {
         long sentAt = Time.now();
-        boolean ok = cluster.write(member, 1);
-        writes.get(member.name()).add(new Write(ok ? Time.now() : sentAt, ok));
+        cluster.use(member, recorder(writes.get(member.name()), sentAt), recorder(uses.get(member.name()), sentAt));
+    }
+
+    private static Consumer<Boolean> recorder(Queue<Write> results, long sentAt) {
+        return ok -> results.add(new Write(ok ? Time.now() : sentAt, ok));
     }
 
     /** Whether a write through the member was confirmed after this time. */
@@ -48,8 +54,16 @@ final class Client implements AutoCloseable {
     }
 
     Map<String, List<Write>> writes() {
+        return sorted(writes);
+    }
+
+    Map<String, List<Write>> uses() {
+        return sorted(uses);
+    }
+
+    private static Map<String, List<Write>> sorted(Map<String, Queue<Write>> members) {
         Map<String, List<Write>> sorted = new TreeMap<>();
-        writes.forEach((member, results) -> sorted.put(
+        members.forEach((member, results) -> sorted.put(
                 member,
                 results.stream().sorted(Comparator.comparingLong(Write::at)).toList()));
         return sorted;

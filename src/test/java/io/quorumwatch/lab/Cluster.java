@@ -42,6 +42,14 @@ public interface Cluster extends AutoCloseable {
     /** Writes a value of this size through the member, over a new connection. Returns whether it was confirmed within 5 s. */
     boolean write(Host member, int bytes);
 
+    /**
+     * Makes one write through the member, and tests what its readiness promises. Each consumer gets its result as soon as that is known.
+     * The default suits a member that confirms a write only after it has applied it itself.
+     */
+    default void use(Host member, Consumer<Boolean> written, Consumer<Boolean> usable) {
+        written.andThen(usable).accept(write(member, 1));
+    }
+
     Optional<Host> leader();
 
     int peerPort();

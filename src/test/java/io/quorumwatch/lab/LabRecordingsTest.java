@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,24 +34,35 @@ class LabRecordingsTest {
         assertThat(score.members().scored()).isPositive();
     }
 
+    /** The property {@code recordings} is a pattern that selects some. */
     static List<Arguments> trialsOfOtherSystems() throws IOException {
+        Pattern selected = Pattern.compile(System.getProperty("recordings", ""));
         List<Arguments> trials = new ArrayList<>();
         for (String system : Systems.names()) {
             Path directory = Path.of("src", "test", "resources", "lab-" + system);
             if (Files.isDirectory(directory)) {
-                TrialFiles.find(directory).forEach(trial -> trials.add(Arguments.of(system, trial)));
+                TrialFiles.find(directory).stream()
+                        .filter(trial -> selected.matcher(trial.toString()).find())
+                        .forEach(trial -> trials.add(Arguments.of(system, trial)));
             }
         }
         return trials;
     }
 
-    /** A trial lists its known misses in {@code misses.txt}, so that a fix shows as well as a regression. */
+    /** A trial lists its known misses in {@code misses.txt}, so that a fix shows as well as a regression. {@code UPDATE_GOLDEN=1} rewrites it. */
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("trialsOfOtherSystems")
     void hasOnlyTheKnownMisses(String system, Path trial) throws IOException {
         Path known = trial.resolve("misses.txt");
         Score score = TrialFiles.score(trial, Systems.named(system, Path.of(system)), true);
-        assertThat(score.misses().stream().map(Score.Miss::detail))
+        List<String> misses = score.misses().stream().map(Score.Miss::detail).toList();
+        if (System.getenv("UPDATE_GOLDEN") != null) {
+            Files.deleteIfExists(known);
+            if (!misses.isEmpty()) {
+                Files.write(known, misses);
+            }
+        }
+        assertThat(misses)
                 .as("%s", Report.timeline(score))
                 .containsExactlyElementsOf(Files.exists(known) ? Files.readAllLines(known) : List.of());
         assertThat(score.members().scored()).isPositive();

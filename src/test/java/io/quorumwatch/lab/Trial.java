@@ -162,6 +162,7 @@ final class Trial {
                 Time.now(),
                 restarts,
                 client.writes(),
+                client.uses(),
                 plan.has(Trait.MATRIX));
     }
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Consul servers with ACLs and without clients. The agent has only the policy that the manual asks for. */
@@ -213,7 +214,7 @@ public final class Consul implements SystemUnderTest {
 
         @Override
         public void allowClient(boolean allowed) {
-            putPolicy("lab", "key \"lab\" { policy = \"%s\" }".formatted(allowed ? "write" : "deny"));
+            putPolicy("lab", "key_prefix \"lab\" { policy = \"%s\" }".formatted(allowed ? "write" : "deny"));
         }
 
         private void putPolicy(String name, String rules) {
@@ -270,6 +271,12 @@ public final class Consul implements SystemUnderTest {
         public boolean write(Host member, int bytes) {
             return Http.send(member, HTTP_PORT, "PUT /v1/kv/lab", "x".repeat(bytes), "X-Consul-Token: " + CLIENT_TOKEN)
                     .ok();
+        }
+
+        @Override
+        public void use(Host member, Consumer<Boolean> written, Consumer<Boolean> usable) {
+            new ReadBack(HTTP_PORT, "/v1/kv/lab/", "VALUE", "?raw", "X-Consul-Token: " + CLIENT_TOKEN)
+                    .run(member, written, usable);
         }
 
         @Override

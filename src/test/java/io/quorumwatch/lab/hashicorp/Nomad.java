@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Nomad servers with ACLs and without clients. The agent has only the policy that the manual asks for. */
@@ -155,8 +156,8 @@ public final class Nomad implements SystemUnderTest {
 
         @Override
         public void allowClient(boolean allowed) {
-            String rules = "namespace \"default\" { variables { path \"lab\" { capabilities = [\"%s\"] } } }";
-            putPolicy("lab", rules.formatted(allowed ? "write" : "deny"));
+            String rules = "namespace \"default\" { variables { path \"lab*\" { capabilities = [%s] } } }";
+            putPolicy("lab", rules.formatted(allowed ? "\"write\", \"read\"" : "\"deny\""));
         }
 
         private void putPolicy(String name, String rules) {
@@ -210,6 +211,17 @@ public final class Nomad implements SystemUnderTest {
             String body = "{\"Items\":{\"value\":\"%s%d\"}}".formatted("x".repeat(bytes), System.nanoTime());
             return Http.send(member, HTTP_PORT, "PUT /v1/var/lab", body, "X-Nomad-Token: " + clientToken.get())
                     .ok();
+        }
+
+        @Override
+        public void use(Host member, Consumer<Boolean> written, Consumer<Boolean> usable) {
+            new ReadBack(
+                            HTTP_PORT,
+                            "/v1/var/lab/",
+                            "{\"Items\":{\"value\":\"VALUE\"}}",
+                            "",
+                            "X-Nomad-Token: " + clientToken.get())
+                    .run(member, written, usable);
         }
 
         @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** A Vault cluster whose nodes are unsealed as soon as they start, as by an operator's script. */
 final class VaultNodes implements Secured {
@@ -149,6 +150,12 @@ final class VaultNodes implements Secured {
     }
 
     @Override
+    public void use(Host member, Consumer<Boolean> written, Consumer<Boolean> usable) {
+        new ReadBack(API_PORT, "/v1/lab/", "{\"value\":\"VALUE\"}", "", "X-Vault-Token: " + clientToken)
+                .run(member, written, usable);
+    }
+
+    @Override
     public void allowWriteCheck(boolean allowed) {
         putPolicy("quorumwatch", POLICY + (allowed ? WRITE_CHECK : ""));
     }
@@ -157,7 +164,8 @@ final class VaultNodes implements Secured {
     public void allowClient(boolean allowed) {
         putPolicy(
                 "lab",
-                "path \"lab/*\" { capabilities = [%s] }".formatted(allowed ? "\"create\", \"update\"" : "\"deny\""));
+                "path \"lab/*\" { capabilities = [%s] }"
+                        .formatted(allowed ? "\"create\", \"read\", \"update\"" : "\"deny\""));
     }
 
     private void putPolicy(String name, String rules) {

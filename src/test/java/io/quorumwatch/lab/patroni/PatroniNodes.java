@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** Patroni nodes with one etcd on a host of its own. */
 final class PatroniNodes implements Cluster {
@@ -215,9 +216,32 @@ final class PatroniNodes implements Cluster {
     @Override
     public boolean write(Host member, int bytes) {
         long deadline = deadline();
+        return write(member, readRole(member, deadline), bytes, deadline);
+    }
+
+    /** A replica is usable if it answers a read, however old. A primary must commit, and must not have been replaced. */
+    @Override
+    public void use(Host member, Consumer<Boolean> written, Consumer<Boolean> usable) {
+        long deadline = deadline();
+        String role = readRole(member, deadline);
+        if (role.equals("t")) {
+            usable.accept(true);
+            written.accept(write(member, role, 1, deadline));
+        } else {
+            boolean committed = write(member, role, 1, deadline);
+            written.accept(committed);
+            usable.accept(committed && primaries.lastEntry().getValue().equals(member));
+        }
+    }
+
+    /** Reads from the table. Returns "t" for a replica, "f" for a primary and "" after a failure. */
+    private String readRole(Host member, long deadline) {
+        return postgres.query(member, "SELECT pg_is_in_recovery() FROM (SELECT max(id) FROM writes) newest", deadline)
+                .orElse("");
+    }
+
+    private boolean write(Host member, String role, int bytes, long deadline) {
         long row = rows.incrementAndGet();
-        String role =
-                postgres.query(member, "SELECT pg_is_in_recovery()", deadline).orElse("");
         if (role.equals("f")) {
             return insert(member, row, bytes, deadline);
         }

@@ -141,8 +141,9 @@ public record Report(List<Score> scores) {
                                 scores.stream()
                                         .filter(score -> score.truth().writes().size() == 5)
                                         .count()),
-                samples("Cluster health", Score::health, Check.HEALTH),
-                samples("Member readiness", Score::members, Check.MEMBER),
+                samples("Cluster health", Score::health),
+                samples("Member readiness", Score::members),
+                samples("Member readiness, by writes alone", Score::membersByWrites),
                 "| Right first cause | %d of %d (%.0f%%) | %.0f%% |"
                         .formatted(
                                 rightCauses(),
@@ -172,10 +173,17 @@ public record Report(List<Score> scores) {
                                 .count()));
     }
 
-    private String samples(String name, Function<Score, Samples> kind, Check check) {
+    private String samples(String name, Function<Score, Samples> kind) {
         Samples total = scores.stream().map(kind).reduce(new Samples(0, 0), Samples::plus);
         return "| %s: seconds that contradict the client | %d of %d, in %d faults | 0 |"
-                .formatted(name, total.wrong(), total.scored(), trialsWith(check));
+                .formatted(
+                        name,
+                        total.wrong(),
+                        total.scored(),
+                        scores.stream()
+                                .map(kind)
+                                .filter(samples -> samples.wrong() > 0)
+                                .count());
     }
 
     private List<Long> all(Function<Score, List<Long>> values) {

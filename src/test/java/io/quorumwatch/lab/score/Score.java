@@ -5,6 +5,8 @@ import java.util.List;
 /**
  * The result of one trial.
  *
+ * @param members readiness, compared with what it promises
+ * @param membersByWrites readiness, compared with the writes through each member
  * @param cause the scored first cause with its subjects
  * @param confident the distinct first causes that were called very likely during the fault
  * @param detections for each outage of the cluster that the agent reported, milliseconds from the first failed write to 503
@@ -16,6 +18,7 @@ public record Score(
         Observed observed,
         Samples health,
         Samples members,
+        Samples membersByWrites,
         String cause,
         Samples confident,
         List<Long> detections,

@@ -10,6 +10,7 @@ import io.quorumwatch.lab.score.Score.Check;
 import io.quorumwatch.lab.score.Score.Miss;
 import io.quorumwatch.lab.score.Score.Samples;
 import io.quorumwatch.lab.score.Truth.Restart;
+import io.quorumwatch.lab.score.Truth.Write;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -64,13 +65,9 @@ public final class Scorer {
     }
 
     private Score score() {
-        Samples health = compare(Check.HEALTH, "the cluster", cluster, observed.health(), CLUSTER_DELAY_MILLIS);
-        Samples readiness = new Samples(0, 0);
-        for (String member : members.keySet()) {
-            List<Status> statuses = observed.members().getOrDefault(member, List.of());
-            readiness =
-                    readiness.plus(compare(Check.MEMBER, member, members.get(member), statuses, MEMBER_DELAY_MILLIS));
-        }
+        Samples health = compare(Check.HEALTH, "the cluster", cluster, observed.health(), CLUSTER_DELAY_MILLIS, misses);
+        Samples readiness = compareMembers(truth.uses(), misses);
+        Samples readinessByWrites = compareMembers(truth.writes(), new ArrayList<>());
         String cause = checkCause();
         Samples confident = checkConfidence();
         List<Restart> restarts =
@@ -100,11 +97,32 @@ public final class Scorer {
             });
         }
         return new Score(
-                truth, observed, health, readiness, cause, confident, detections, recoveries, restarts.size(), misses);
+                truth,
+                observed,
+                health,
+                readiness,
+                readinessByWrites,
+                cause,
+                confident,
+                detections,
+                recoveries,
+                restarts.size(),
+                misses);
+    }
+
+    private Samples compareMembers(Map<String, List<Write>> clients, List<Miss> found) {
+        Samples total = new Samples(0, 0);
+        for (String member : members.keySet()) {
+            List<Status> statuses = observed.members().getOrDefault(member, List.of());
+            total = total.plus(compare(
+                    Check.MEMBER, member, new ClientView(clients.get(member)), statuses, MEMBER_DELAY_MILLIS, found));
+        }
+        return total;
     }
 
     /** A response is scored once the client's experience has been the same for the allowed delay. */
-    private Samples compare(Check check, String subject, ClientView client, List<Status> statuses, long delay) {
+    private Samples compare(
+            Check check, String subject, ClientView client, List<Status> statuses, long delay, List<Miss> found) {
         int scored = 0;
         Map<String, List<Long>> wrong = new LinkedHashMap<>();
         for (long at = truth.injectedAt(); at <= truth.endedAt() - SAMPLING_MILLIS; at += SECOND) {
@@ -128,10 +146,10 @@ public final class Scorer {
                 }
             }
         }
-        wrong.forEach((what, times) -> miss(
+        wrong.forEach((what, times) -> found.add(new Miss(
                 check,
                 "%s, for %d s between %s and %s"
-                        .formatted(what, times.size(), time(times.get(0)), time(times.get(times.size() - 1)))));
+                        .formatted(what, times.size(), time(times.get(0)), time(times.get(times.size() - 1))))));
         return new Samples(scored, wrong.values().stream().mapToInt(List::size).sum());
     }
 

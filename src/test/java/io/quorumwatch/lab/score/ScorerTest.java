@@ -30,6 +30,7 @@ class ScorerTest {
     private final List<Advice> advice = new ArrayList<>();
     private List<Status> health = statuses();
     private List<IncidentChange> incidents = List.of(open(8, "member-stopped", "m0"), resolved(70));
+    private Map<String, List<Write>> uses = writes;
     private boolean splitBrain;
     private boolean matrix;
     private String fault = "kill";
@@ -49,6 +50,16 @@ class ScorerTest {
     void acceptsResponsesWithinTheAllowedDelay() {
         assertThat(missed()).isEmpty();
         assertThat(score().members().scored()).isGreaterThan(250);
+    }
+
+    @Test
+    void scoresReadinessByItsPromiseAndByWritesAlone() {
+        uses = new TreeMap<>(writes);
+        uses.put("m0", writes.get("m1"));
+        readiness.put("m0", statuses());
+        assertThat(missed()).isEmpty();
+        assertThat(score().members().wrong()).isZero();
+        assertThat(score().membersByWrites().wrong()).isEqualTo(43);
     }
 
     @Test
@@ -271,6 +282,7 @@ class ScorerTest {
                 110_000,
                 restarts,
                 writes,
+                uses,
                 matrix);
         return Scorer.score(truth, new Observed(health, readiness, incidents, advice, 0, 0), new Expectations() {
             @Override

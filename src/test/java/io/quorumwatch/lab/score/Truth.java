@@ -2,6 +2,7 @@ package io.quorumwatch.lab.score;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * What was done to a cluster and what its client experienced. Times are epoch milliseconds.
@@ -10,6 +11,7 @@ import java.util.Map;
  * @param diagnosisFrom start of the period in which the first cause is scored
  * @param diagnosisUntil its end; the lab restarts no member before this time
  * @param writes by member, in order
+ * @param uses whether each member did what its readiness promises; the writes, in a trial that recorded only those
  * @param matrix whether the trial is one of the fault matrix
  */
 public record Truth(
@@ -22,9 +24,14 @@ public record Truth(
         long endedAt,
         List<Restart> restarts,
         Map<String, List<Write>> writes,
+        Map<String, List<Write>> uses,
         boolean matrix) {
 
     public static final String FILE = "truth.json";
+
+    public Truth {
+        uses = Objects.requireNonNullElse(uses, writes);
+    }
 
     public record Injected(String kind, List<String> members) {}
 
