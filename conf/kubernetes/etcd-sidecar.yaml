@@ -100,6 +100,7 @@ spec:
             requests: {cpu: 50m, memory: 256Mi}
             limits: {memory: 512Mi}
           # An httpGet path cannot contain the pod's name, so bash makes the request.
+          # Rollouts and disruption budgets count ready pods, so a degraded member is not ready.
           # Under NOSPACE a member that still answers reads stays ready, so that clients can delete keys and compact.
           readinessProbe:
             exec:
@@ -109,7 +110,7 @@ spec:
                 - |
                   get() { exec 3<>"/dev/tcp/127.0.0.1/$1" && printf 'GET %s HTTP/1.0\r\n\r\n' "$2" >&3 && cat <&3; }
                   ok() { [ "${1:9:3}" = 200 ]; }
-                  member=$(get 9745 "/health/kv/members/$POD_NAME")
+                  member=$(get 9745 "/health/kv/members/$POD_NAME?degraded=drop")
                   echo "$member"
                   ok "$member" || {
                     [[ $member == *'"unhealthy"'* && $(get 2379 /health) == *NOSPACE* ]] && ok "$(get 2379 '/health?exclude=NOSPACE')"

@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.quorumwatch.state.ClusterState;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
@@ -365,6 +366,18 @@ class ArchitectureTest {
                 .orShould()
                 .callMethod(DateTimeFormatter.class, "ofPattern", String.class)
                 .because("other programs read it, and not every locale writes a number with the digits 0 to 9")
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyOutputsReadMemberReadiness() {
+        noClasses()
+                .that()
+                .haveNameNotMatching(".*\\.(ClusterState|ServingPublisher)")
+                .should()
+                .callMethod(ClusterState.class, "readiness", String.class, Instant.class)
+                .because(
+                        "a member that is merely usable must not count for health, alerts, restart advice or the guard")
                 .check(CLASSES);
     }
 

@@ -24,6 +24,7 @@ import io.quorumwatch.replay.Replay;
 import io.quorumwatch.replay.Replayed;
 import io.quorumwatch.replay.RestartWording;
 import io.quorumwatch.replay.ServicePromises;
+import io.quorumwatch.replay.UsableMemberPromise;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -135,10 +137,10 @@ class IncidentPromisesTest {
             clusters.computeIfAbsent(state.plan().watched(), name -> new ClusterLedger(state.plan(), Instant.MIN))
                     .hear(state);
             Instant now = state.reading().answeredAt();
-            ApprovalPromise.check(
-                    state,
-                    member -> RestartAdvice.of(
-                            clusters.get(state.plan().watched()).snapshot(now), member, now));
+            Function<String, RestartAdvice> advice = member ->
+                    RestartAdvice.of(clusters.get(state.plan().watched()).snapshot(now), member, now);
+            ApprovalPromise.check(state, advice);
+            UsableMemberPromise.check(state, advice);
             checkRestarts();
         });
         Set<String> fired = new HashSet<>();

@@ -52,7 +52,7 @@ public enum MetricNames {
     MEMBER_SERVING(
             Type.GAUGE,
             "member_serving",
-            "1 if clients can use the member, 0 if they cannot or that is unknown.",
+            "1 if the member serves, 0 if it fails, is degraded or is unknown.",
             "watched",
             "member"),
     MEMBER_ROLE(

@@ -247,7 +247,7 @@ public final class ClusterState {
         return plan.cluster().readingsLast().plus(plan.electionAllowance());
     }
 
-    /** Whether clients can use the member. Unknown for a name that is not configured, and once its scrapes have stopped. */
+    /** Whether the member works in full. Unknown for a name that is not configured, and once its scrapes have stopped. */
     public Serving serving(String name, Instant now) {
         ObservedMember member = member(name);
         MemberReading latest = member == null ? null : member.latest();
@@ -261,11 +261,29 @@ public final class ClusterState {
         return now.isBefore(expiry) ? known : new Serving(Serving.Reason.UNKNOWN, expiry);
     }
 
-    /** {@link Serving#toJson()} of every member, by name. */
+    /** Whether a load balancer should send clients to the member. No rule or advice may depend on this. */
+    public MemberReadiness readiness(String name, Instant now) {
+        ObservedMember member = member(name);
+        return member == null
+                ? new MemberReadiness(Serving.UNKNOWN, null)
+                : new ReadinessRules(this, member, now).evaluate();
+    }
+
+    /** {@link #servingJson(String, Instant)} of every member, by name. */
     public Map<String, Object> servingJson(Instant now) {
         Map<String, Object> json = new TreeMap<>();
-        members.forEach(
-                member -> json.put(member.name(), serving(member.name(), now).toJson()));
+        members.forEach(member -> json.put(member.name(), servingJson(member.name(), now)));
+        return json;
+    }
+
+    /** The member's {@link Serving#toJson()}, with its readiness if that differs. */
+    public Map<String, Object> servingJson(String name, Instant now) {
+        Serving state = serving(name, now);
+        MemberReadiness readiness = readiness(name, now);
+        Map<String, Object> json = state.toJson();
+        if (!readiness.forClients().equals(state)) {
+            json.put(MemberReadiness.FIELD, readiness.toJson());
+        }
         return json;
     }
 

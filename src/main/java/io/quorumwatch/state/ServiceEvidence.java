@@ -131,7 +131,6 @@ final class ServiceEvidence {
                         .allMatch(leader -> history(leader).tenure().isOnProbation());
     }
 
-    /** Whether any member's readiness is 200. */
     boolean anyMemberServes() {
         return members().stream()
                 .anyMatch(member ->

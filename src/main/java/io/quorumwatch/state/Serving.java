@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether clients can use one member.
+ * Whether one member works in full: clients can use it, and it keeps up with a leader. {@link MemberReadiness} asks only the former.
  *
- * @param reason why they cannot; null while the member serves
+ * @param reason why it does not; null while the member serves
  * @param since when the member began to serve, or when its trouble began; null before the first scrape
  */
 public record Serving(@Nullable Reason reason, @Nullable Instant since) {
@@ -23,7 +23,7 @@ public record Serving(@Nullable Reason reason, @Nullable Instant since) {
     /** The label of a member that serves. */
     public static final String SERVING = "serving";
 
-    /** Why a member must not get traffic. */
+    /** Why a member does not serve. */
     public enum Reason implements Word {
         /** Its port refuses connections, or neither the agent nor its peers reach it. */
         DOWN,

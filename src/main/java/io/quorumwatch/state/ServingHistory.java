@@ -37,7 +37,7 @@ record ServingHistory(
     static final ServingHistory NONE = new ServingHistory(Serving.UNKNOWN, Stability.STABLE, Progress.NONE);
 
     /** A usual timeout of a client's request. */
-    private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
 
     /** The deadline of a probe. One that fails sooner has been repeated by then. */
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);

@@ -24,7 +24,9 @@ final class ServingPublisher {
         String member = after.reading().member();
         Instant at = after.reading().answeredAt();
         boolean due = !at.isBefore(nextHeartbeat) || at.isBefore(nextHeartbeat.minus(HEARTBEAT.multipliedBy(2)));
-        if (due || !before.serving(member, at).equals(after.serving(member, at))) {
+        if (due
+                || !before.serving(member, at).equals(after.serving(member, at))
+                || !before.readiness(member, at).equals(after.readiness(member, at))) {
             nextHeartbeat = at.plus(HEARTBEAT);
             String cluster = after.plan().watched();
             bus.publish(

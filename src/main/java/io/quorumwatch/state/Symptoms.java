@@ -215,7 +215,7 @@ final class Symptoms {
     }
 
     private boolean forwardsToUnreadyLeader() {
-        ObservedMember leader = plan.catalogue().has("forwards-to-leader") ? cluster.soleLeader(now) : null;
+        ObservedMember leader = plan.catalogue().has(ReadinessRules.FORWARDS) ? cluster.soleLeader(now) : null;
         return leader != null && leader.signals().isTrue(Signal.UNREADY);
     }
 

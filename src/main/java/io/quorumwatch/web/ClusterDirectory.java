@@ -9,6 +9,7 @@ import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.blindspot.BlindSpot;
+import io.quorumwatch.state.MemberReadiness;
 import io.quorumwatch.state.Serving;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -58,13 +59,22 @@ final class ClusterDirectory {
         }
         ClusterSnapshot local = sources.clusters().cluster(name);
         if (local != null) {
-            return local.state().member(member) == null
-                    ? null
-                    : local.state().serving(member, now).toJson();
+            return local.state().member(member) == null ? null : local.state().servingJson(member, now);
         }
         // The agent is starting, the cluster is unwatched, or its agent is of a release without serving states.
         boolean mayExist = !sources.clusters().declared() || (members == null && contains(name));
         return mayExist ? Serving.UNKNOWN.toJson() : null;
+    }
+
+    /** The member's {@link MemberReadiness#toJson()} from the same source. */
+    @Nullable
+    Map<String, Object> readiness(String name, String member, Instant now) {
+        Map<String, Object> serving = serving(name, member, now);
+        if (serving == null) {
+            return null;
+        }
+        JsonObject state = new JsonObject(serving);
+        return state.getJsonObject(MemberReadiness.FIELD, state).getMap();
     }
 
     /** The body of {@code /api/v1/clusters}. */

@@ -44,9 +44,7 @@ final class ClusterJson {
         Map<String, Verdict> lagging = ofLagByMember(cluster);
         for (MemberSnapshot member : cluster.members().values()) {
             Map<String, Object> entry = member(member, cluster.state().member(member.name()));
-            entry.put(
-                    "serving",
-                    cluster.state().serving(member.name(), cluster.at()).toJson());
+            entry.put("serving", cluster.state().servingJson(member.name(), cluster.at()));
             members.add(entry);
             if (!member.up()) {
                 // What it said last is told with its time; that it still holds nobody knows.

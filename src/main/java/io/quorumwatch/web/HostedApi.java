@@ -55,6 +55,6 @@ public final class HostedApi extends VerticleBase {
 
     /** Returns a member's serving state as its readiness endpoint shows it, or null if there is no such member. */
     public @Nullable Map<String, Object> serving(String cluster, String member) {
-        return new ClusterDirectory(sources).serving(cluster, member, clock.wall());
+        return new ClusterDirectory(sources).readiness(cluster, member, clock.wall());
     }
 }

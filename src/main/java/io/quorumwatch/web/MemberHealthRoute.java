@@ -1,10 +1,12 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.state.MemberReadiness;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.ext.web.Router;
-import java.time.Instant;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,6 +17,9 @@ import java.util.TreeMap;
 final class MemberHealthRoute implements RouteSet {
 
     static final String PATH = "/health/:cluster/members/:member";
+
+    private static final String KEEP_UNKNOWN = "unknown=keep";
+    private static final String DROP_DEGRADED = "degraded=drop";
 
     private final ClusterDirectory clusters;
     private final AgentClock clock;
@@ -29,23 +34,32 @@ final class MemberHealthRoute implements RouteSet {
         RouteSet.read(
                 router,
                 PATH,
-                request -> ProbeQuery.send(
-                        answer(request.pathParam("cluster"), request.pathParam("member"), Answer.pretty(request)),
-                        request));
+                request -> ProbeQuery.checked(answer(request), request, List.of(KEEP_UNKNOWN, DROP_DEGRADED))
+                        .to(request.request()));
     }
 
-    private Answer answer(String cluster, String member, boolean pretty) {
-        Instant now = clock.wall();
-        Map<String, Object> serving = clusters.serving(cluster, member, now);
-        if (serving == null) {
+    private Answer answer(RoutingContext request) {
+        String cluster = request.pathParam("cluster");
+        String member = request.pathParam("member");
+        Map<String, Object> readiness = clusters.readiness(cluster, member, clock.wall());
+        if (readiness == null) {
             return clusters.contains(cluster)
                     ? Answer.refusal(404, "member not found", "GET /api/v1/clusters/{cluster} lists the members")
                     : Answer.refusal(404, "cluster not found", "GET /api/v1/clusters lists the clusters");
         }
-        Map<String, Object> json = new TreeMap<>(serving);
+        Map<String, Object> json = new TreeMap<>(readiness);
         json.put("cluster", cluster);
         json.put("member", member);
         json.put("schema_version", JsonForm.SCHEMA_VERSION);
-        return Answer.json(Serving.SERVING.equals(serving.get("state")) ? 200 : 503, json, pretty);
+        return Answer.json(getsTraffic(readiness, request) ? 200 : 503, json, Answer.pretty(request));
+    }
+
+    private static boolean getsTraffic(Map<String, Object> readiness, RoutingContext request) {
+        Object state = readiness.get("state");
+        if (ProbeQuery.has(request, DROP_DEGRADED)) {
+            state = readiness.getOrDefault(MemberReadiness.DEGRADED, state);
+        }
+        return Serving.SERVING.equals(state)
+                || (Serving.UNKNOWN.state().equals(state) && ProbeQuery.has(request, KEEP_UNKNOWN));
     }
 }

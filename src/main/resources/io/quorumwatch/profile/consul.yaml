@@ -2,6 +2,8 @@
 
 extends: raft
 topology: leader
+# Readiness: a server is usable while requests through it reach a working leader, even if its own log lags.
+capabilities: [forwards-to-leader]
 terminology: {member: server}
 
 # Consul exports Prometheus metrics only if configured to, so the profile reads only the API.

@@ -2,6 +2,8 @@
 
 extends: raft
 topology: external
+# Readiness: a primary is usable while it commits and a replica while it answers reads, with or without Patroni.
+capabilities: [read-replicas]
 terminology: {member: node, leader: primary, follower: replica, index: WAL position}
 
 version: {minimum: 3.0.4, request: status, field: /patroni/version}

@@ -2,6 +2,7 @@
 
 extends: raft
 topology: leader
+# Readiness: an unsealed node is usable while requests through it reach a working leader, even if its own log lags.
 capabilities: [forwards-to-leader]
 terminology: {member: node, leader: Vault leader, follower: standby}
 

@@ -77,6 +77,14 @@ paths:
           required: true
           description: The member's configured or discovered name.
           schema: {type: string}
+        - name: unknown
+          in: query
+          description: With `keep`, a member that the agent cannot see gets 200.
+          schema: {enum: [keep]}
+        - name: degraded
+          in: query
+          description: With `drop`, a usable member that lags, has no leader or cannot be scraped gets 503.
+          schema: {enum: [drop]}
         - {$ref: "#/components/parameters/pretty"}
       responses:
         "200": {$ref: "#/components/responses/Serving"}
@@ -719,6 +727,12 @@ components:
         state: {enum: [serving, not-serving, unknown]}
         reason: {enum: [down, starting, cut-off, no-leader, stalled, lagging, unhealthy, learner]}
         since: {type: string, format: date-time}
+        degraded:
+          description: Only in readiness. What is wrong with a member that clients can still use.
+          enum: [down, cut-off, no-leader, stalled, lagging, unhealthy, unknown]
+        readiness:
+          description: Only in a cluster's data. The fields of the member's readiness route, if they differ from this state.
+          type: object
     Window:
       type: object
       required: [id, source, state, clusters, members, from, until, outage, reason, author]

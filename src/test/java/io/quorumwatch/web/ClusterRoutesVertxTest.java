@@ -60,12 +60,17 @@ class ClusterRoutesVertxTest {
         site.clock.forward(Duration.ofSeconds(4));
         assertThat(site.get(path).statusCode()).isEqualTo(503);
         assertThat(site.json(path).getString("state")).isEqualTo("unknown");
+        assertThat(site.get(path + "?unknown=keep").statusCode()).isEqualTo(200);
+        assertThat(site.json(path + "?unknown=keep")).isEqualTo(site.json(path));
+        assertThat(site.get(path + "?unknown=kep").statusCode()).isEqualTo(503);
+        assertThat(site.json(path + "?unknown=kep").getString("warning")).contains("unknown=keep");
 
         ledger.hear(Reading.of("server-2").failed(ScrapeFailure.REFUSED));
         site.clock.forward(Duration.ofSeconds(-4));
         show();
         assertThat(site.get(path).statusCode()).isEqualTo(503);
         assertThat(site.json(path).getString("reason")).isEqualTo("down");
+        assertThat(site.get(path + "?unknown=keep").statusCode()).isEqualTo(503);
     }
 
     @Test

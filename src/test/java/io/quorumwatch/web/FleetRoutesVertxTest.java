@@ -18,6 +18,8 @@ import io.quorumwatch.health.Committee;
 import io.quorumwatch.health.Saying;
 import io.quorumwatch.source.logs.LogIntake;
 import io.quorumwatch.source.logs.PushRelay;
+import io.quorumwatch.state.MemberReadiness;
+import io.quorumwatch.state.Serving;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
@@ -104,6 +106,26 @@ class FleetRoutesVertxTest {
         }
         assertThat(c.get(ADVICE + "&member=server-1").statusCode()).isEqualTo(400);
         assertThat(c.get("/api/v1/clusters/other").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aDegradedMemberGetsTrafficUnlessTheCallerDropsIt() throws Exception {
+        String path = "/health/acme/members/server-2";
+        for (Serving.Reason reason : List.of(Serving.Reason.LAGGING, Serving.Reason.UNKNOWN)) {
+            MemberReadiness readiness = new MemberReadiness(new Serving(null, Site.START), reason);
+            summary.getJsonObject("serving")
+                    .put(
+                            "server-2",
+                            new JsonObject(new Serving(reason, Site.START).toJson())
+                                    .put("readiness", readiness.toJson()));
+            watchedBy(watcher("a", false));
+
+            assertThat(c.get(path).statusCode()).isEqualTo(200);
+            assertThat(c.json(path).getString("degraded")).isEqualTo(reason.word());
+            assertThat(c.get(path + "?degraded=drop").statusCode()).isEqualTo(503);
+            assertThat(c.get(path + "?degraded=drop&unknown=keep").statusCode())
+                    .isEqualTo(reason == Serving.Reason.UNKNOWN ? 200 : 503);
+        }
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.quorumwatch.watcher.Watchers;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +46,17 @@ class ManualResponsesVertxTest {
             assertCurrentCode("health.md", "cluster health", "json", health.encodePrettily());
             assertCurrentCode("members.md", "member health", "json", unavailable(site, "/health/kv/members/m1?pretty"));
         }
+    }
+
+    /** {@code HaproxyIT} runs that file. */
+    @Test
+    void theLoadBalancerExampleIsTheShippedOne() throws IOException {
+        String example = Files.readString(Path.of("conf/haproxy.cfg"));
+        assertCurrentCode(
+                "members.md",
+                "haproxy",
+                "text",
+                example.substring(example.indexOf("\nbackend kv\n") + 1, example.indexOf("\nbackend kv-fallback")));
     }
 
     private static String unavailable(Site site, String path) throws Exception {

@@ -46,7 +46,7 @@ public final class Replayed {
         AtomicReference<Instant> now = new AtomicReference<>();
         replay.showReadings(reading -> now.set(reading.answeredAt()));
         replay.showStates(state -> truth.writes().keySet().forEach(member -> {
-            Serving serving = state.serving(member, now.get());
+            Serving serving = state.readiness(member, now.get()).forClients();
             new Status(now.get().toEpochMilli(), serving.serves() ? 200 : 503, serving.label())
                     .appendTo(members.computeIfAbsent(member, name -> new ArrayList<>()));
         }));
