@@ -18,9 +18,7 @@ metadata:
   namespace: {{ quote $namespace }}
 rules:
   - {apiGroups: [""], resources: [pods], verbs: [list, watch]}
-  {{- if has $namespace $guarded }}
   - {apiGroups: [apps], resources: [statefulsets], verbs: [get]}
-  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads from a Kubernetes API server. Credentials are loaded for each request, because service account tokens are rotated. */
-public final class KubernetesApi {
+public final class KubernetesApi implements KubernetesObjects {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -49,12 +49,12 @@ public final class KubernetesApi {
                 new PoolOptions().setMaxWaitQueueSize(MAX_WAITING));
     }
 
-    /** Lists the selected pods. */
+    @Override
     public Future<JsonNode> pods() {
         return request(podsPath(), TIMEOUT, this::json);
     }
 
-    /** Returns an object, or a missing node if it does not exist. */
+    @Override
     public Future<JsonNode> find(String path) {
         return request(
                 path,

@@ -39,6 +39,21 @@ public record PodObject(JsonNode json, String port) {
                 .filter(each -> each.path("controller").asBoolean()));
     }
 
+    /** The name of its StatefulSet; null if it has none. Other projects have a kind of this name too. */
+    public @Nullable String statefulSet() {
+        JsonNode owner = owner();
+        String name = owner.path("name").asText();
+        return owner.path("kind").asText().equals("StatefulSet")
+                        && owner.path("apiVersion").asText().equals("apps/v1")
+                        && name.matches("[a-z0-9][a-z0-9.-]*")
+                ? name
+                : null;
+    }
+
+    public boolean isTerminating() {
+        return json.path("metadata").hasNonNull("deletionTimestamp");
+    }
+
     /** Agents and jobs, such as backups, often share the members' labels. */
     public boolean mayBeMember() {
         return !json.at("/metadata/labels")
@@ -68,6 +83,13 @@ public record PodObject(JsonNode json, String port) {
                 : first(json.at("/spec/containers").valueStream().flatMap(this::scrapedPorts))
                         .path("containerPort")
                         .asText();
+    }
+
+    /** Whether the kubelet has restarted one of its containers. */
+    public boolean hasRestarted() {
+        return json.at("/status/containerStatuses")
+                .valueStream()
+                .anyMatch(each -> each.path("restartCount").asInt() > 0);
     }
 
     public boolean hasEnded() {
@@ -126,7 +148,9 @@ public record PodObject(JsonNode json, String port) {
                 hasAddress ? address : null,
                 state,
                 ErrorBody.shorten(detail.replaceAll("[\\p{C}\\s]+", " ").strip()),
-                exit.path("reason").asText().equals("OOMKilled") ? time(exit.path("finishedAt")) : null);
+                exit.path("reason").asText().equals("OOMKilled") ? time(exit.path("finishedAt")) : null,
+                isTerminating(),
+                null);
     }
 
     private Stream<JsonNode> scrapedPorts(JsonNode container) {

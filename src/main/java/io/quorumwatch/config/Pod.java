@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param address the pod's IP address, which is used instead of resolving the member's host name; null if it has none
  * @param detail the reason and message that Kubernetes gives for the state; may be empty
  * @param oomKilledAt when the member's container was killed for lack of memory, if that was its latest exit
+ * @param terminating whether its deletion has begun
+ * @param shutdown null unless the StatefulSets of all members are scaled to 0 or deleted
  */
 public record Pod(
         String namespace,
@@ -17,7 +19,22 @@ public record Pod(
         @Nullable String address,
         State state,
         String detail,
-        @Nullable Instant oomKilledAt) {
+        @Nullable Instant oomKilledAt,
+        boolean terminating,
+        @Nullable Shutdown shutdown) {
+
+    /** The pod's StatefulSet wants no pods: it is deleted, or else scaled to 0. */
+    public record Shutdown(String statefulSet, boolean deleted) {}
+
+    public Pod(
+            String namespace,
+            @Nullable String uid,
+            @Nullable String address,
+            State state,
+            String detail,
+            @Nullable Instant oomKilledAt) {
+        this(namespace, uid, address, state, detail, oomKilledAt, false, null);
+    }
 
     /** The state of the member's container. */
     public enum State {
@@ -38,5 +55,9 @@ public record Pod(
     /** Whether nothing can be listening: a pod without an address has no network. */
     public boolean isAbsent() {
         return address == null && state != State.UNKNOWN && state != State.RUNNING;
+    }
+
+    public Pod with(@Nullable Shutdown next) {
+        return new Pod(namespace, uid, address, state, detail, oomKilledAt, terminating, next);
     }
 }

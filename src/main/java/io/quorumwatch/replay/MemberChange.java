@@ -98,15 +98,20 @@ record MemberChange(
         Map<String, Object> entry = RecordedConfig.member(member);
         Pod pod = member.pod();
         if (pod != null) {
-            entry.put(
-                    "pod",
-                    JSON.createObjectNode()
-                            .put("namespace", pod.namespace())
-                            .put("uid", pod.uid())
-                            .put("address", pod.address())
-                            .put("state", pod.state().name())
-                            .put("detail", pod.detail())
-                            .put("oom_killed_at", Objects.toString(pod.oomKilledAt(), null)));
+            ObjectNode json = JSON.createObjectNode()
+                    .put("namespace", pod.namespace())
+                    .put("uid", pod.uid())
+                    .put("address", pod.address())
+                    .put("state", pod.state().name())
+                    .put("detail", pod.detail())
+                    .put("oom_killed_at", Objects.toString(pod.oomKilledAt(), null))
+                    .put("terminating", pod.terminating());
+            if (pod.shutdown() != null) {
+                json.putObject("shutdown")
+                        .put("stateful_set", pod.shutdown().statefulSet())
+                        .put("deleted", pod.shutdown().deleted());
+            }
+            entry.put("pod", json);
         }
         return entry;
     }
@@ -131,6 +136,12 @@ record MemberChange(
                 json.path("address").textValue(),
                 Pod.State.valueOf(json.path("state").asText()),
                 json.path("detail").asText(),
-                killedAt == null ? null : Instant.parse(killedAt));
+                killedAt == null ? null : Instant.parse(killedAt),
+                json.path("terminating").asBoolean(),
+                json.has("shutdown")
+                        ? new Pod.Shutdown(
+                                json.at("/shutdown/stateful_set").asText(),
+                                json.at("/shutdown/deleted").asBoolean())
+                        : null);
     }
 }

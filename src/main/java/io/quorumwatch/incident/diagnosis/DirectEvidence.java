@@ -25,7 +25,9 @@ final class DirectEvidence {
             "certificate-untrusted",
             "pod-oom-killed",
             "pod-evicted",
-            "pod-pending");
+            "pod-pending",
+            "statefulset-deleted",
+            "statefulset-scaled-to-zero");
 
     private DirectEvidence() {}
 

@@ -30,6 +30,12 @@ final class PodDiagnosis implements Diagnosis {
     @Override
     public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
         MemberCase member = file.member(other.subject());
+        Optional<Hypothesis> shutdown = Optional.ofNullable(member).flatMap(PodDiagnosis::shutDown);
+        if (shutdown.isPresent()
+                && !other.cause().equals(shutdown.get().cause())
+                && !other.cause().equals(Cause.PLANNED_WORK)) {
+            return shutdown.get().required();
+        }
         boolean replaced = member != null
                 && (OF_RESTARTS.contains(other.cause())
                         || (OF_ABSENCE.contains(other.cause()) && describe(member) != null));
@@ -58,6 +64,9 @@ final class PodDiagnosis implements Diagnosis {
         if (pod == null) {
             return Optional.empty();
         }
+        if (pod.shutdown() != null) {
+            return shutDown(member);
+        }
         String absent = describe(member);
         if (absent != null && (pod.state() == Pod.State.PENDING || pod.state() == Pod.State.EVICTED)) {
             return proven(
@@ -80,6 +89,19 @@ final class PodDiagnosis implements Diagnosis {
                         "its container was OOM-killed at " + Fact.time(killedAt)
                                 + (absent == null ? "" : " (" + pod.detail() + ")"),
                         lasts ? Hypothesis.Reach.ALL : restart.reach());
+    }
+
+    private static Optional<Hypothesis> shutDown(MemberCase member) {
+        return Optional.ofNullable(member.member().pod()).map(Pod::shutdown).map(shutdown -> {
+            String cause = shutdown.deleted() ? "statefulset-deleted" : "statefulset-scaled-to-zero";
+            Fact fact = Fact.observed(() -> "the StatefulSet " + shutdown.statefulSet()
+                    + (shutdown.deleted() ? " was deleted" : " has replicas: 0"));
+            return Hypothesis.proven(
+                    cause,
+                    member.name(),
+                    List.of(fact),
+                    () -> Step.of(cause, member).with("statefulset", shutdown.statefulSet()));
+        });
     }
 
     private static Optional<Hypothesis> proven(String cause, MemberCase member, String fact, Hypothesis.Reach reach) {

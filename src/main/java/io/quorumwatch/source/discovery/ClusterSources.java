@@ -38,6 +38,7 @@ final class ClusterSources {
     private final FileSource fileSource;
     private final @Nullable PodTable podTable;
     private final @Nullable PodSource podSource;
+    private final @Nullable StatefulSetSource setSource;
     private @Nullable Found pods;
     private @Nullable NameServer server;
     private @Nullable DnsSource dnsSource;
@@ -79,14 +80,24 @@ final class ClusterSources {
         });
         filesLate = new Alarm(timers, clock, this::filesAreLate);
         KubernetesConfig kubernetes = config.kubernetes();
-        PodTable table = kubernetes == null ? null : new PodTable(kubernetes, targets);
-        podTable = table;
-        podSource = kubernetes == null || table == null
-                ? null
-                : new PodSource(vertx, kubernetes, table, clock, () -> {
-                    pods = table.found();
-                    changed.run();
-                });
+        if (kubernetes == null) {
+            podTable = null;
+            podSource = null;
+            setSource = null;
+        } else {
+            PodTable table = new PodTable(kubernetes, targets);
+            Runnable publish = () -> {
+                pods = table.found();
+                changed.run();
+            };
+            StatefulSetSource sets = new StatefulSetSource(vertx, kubernetes, table.statefulSets(), clock, publish);
+            podTable = table;
+            setSource = sets;
+            podSource = new PodSource(vertx, kubernetes, table, clock, () -> {
+                publish.run();
+                sets.refresh();
+            });
+        }
     }
 
     void start() {
@@ -126,6 +137,9 @@ final class ClusterSources {
         filesLate.cancel();
         if (podSource != null) {
             podSource.stop();
+        }
+        if (setSource != null) {
+            setSource.stop();
         }
         if (server != null) {
             server.close();

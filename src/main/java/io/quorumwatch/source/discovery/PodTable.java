@@ -22,6 +22,9 @@ final class PodTable implements PodSource.Table {
 
     private static final String ROLE = "quorumwatch.io/role";
 
+    /** Stands in for the address of a pod that has none yet. Such a pod is not contacted, and the domain is reserved. */
+    private static final String NO_ADDRESS = "{pod}.invalid";
+
     private record Entry(Pod pod, Found found) {}
 
     private final KubernetesConfig config;
@@ -31,6 +34,7 @@ final class PodTable implements PodSource.Table {
     /** A StatefulSet deletes an evicted pod between two scrapes, so it is reported until its successor has more to show. */
     private final Map<String, Pod> evicted = new HashMap<>();
 
+    private final StatefulSets sets = new StatefulSets();
     private boolean current;
     private @Nullable DiscoveryProblem failure;
 
@@ -41,6 +45,7 @@ final class PodTable implements PodSource.Table {
 
     @Override
     public void replace(JsonNode items) {
+        pods.keySet().forEach(sets::delete);
         pods.clear();
         items.forEach(item -> {
             boolean unused = update(item, false);
@@ -61,13 +66,15 @@ final class PodTable implements PodSource.Table {
             evicted.remove(pod.name());
         }
         if (deleted || !pod.mayBeMember()) {
+            sets.delete(pod.name());
             return pods.remove(pod.name()) != null;
         }
         // One more than a cluster can have, so that the limit is reported.
         if (pods.size() > MemberMerge.MOST_MEMBERS && !pods.containsKey(pod.name())) {
             return false;
         }
-        Entry entry = new Entry(status, member(pod, status.address()));
+        Entry entry = new Entry(status, member(pod, status));
+        sets.update(pod, entry.found());
         return !entry.equals(pods.put(pod.name(), entry));
     }
 
@@ -77,9 +84,14 @@ final class PodTable implements PodSource.Table {
         failure = new DiscoveryProblem(config.pods(), DiscoveryFailure.API_ERROR, error);
     }
 
+    StatefulSets statefulSets() {
+        return sets;
+    }
+
     Found found() {
-        List<Found> all = pods.values().stream().map(Entry::found).toList();
-        Stream<DiscoveryProblem> own = current && pods.isEmpty()
+        List<Found> all = sets.lastMembers()
+                .orElseGet(() -> pods.values().stream().map(Entry::found).toList());
+        Stream<DiscoveryProblem> own = current && all.isEmpty()
                 ? Stream.of(
                         new DiscoveryProblem(config.pods(), DiscoveryFailure.NO_RECORDS, "no pod matches the selector"))
                 : Stream.ofNullable(failure);
@@ -91,6 +103,10 @@ final class PodTable implements PodSource.Table {
 
     /** Also describes a voter that the roster keeps although its pod is gone. */
     Pod pod(String name) {
+        return status(name).with(current ? sets.shutdown(name) : null);
+    }
+
+    private Pod status(String name) {
         Entry entry = pods.get(name);
         Pod ended = evicted.get(name);
         if (current && ended != null && (entry == null || entry.pod().isAbsent())) {
@@ -100,20 +116,34 @@ final class PodTable implements PodSource.Table {
             return new Pod(config.namespace(), null, null, current ? State.DELETED : State.UNKNOWN, "", null);
         }
         Pod last = entry.pod();
-        return current ? last : new Pod(last.namespace(), last.uid(), last.address(), State.UNKNOWN, "", null);
+        return current
+                ? last
+                : new Pod(
+                        last.namespace(),
+                        last.uid(),
+                        last.address(),
+                        State.UNKNOWN,
+                        "",
+                        null,
+                        last.terminating(),
+                        null);
     }
 
-    private Found member(PodObject pod, @Nullable String address) {
+    private Found member(PodObject pod, Pod status) {
         String host = Objects.requireNonNullElse(config.host(), "{svc}.cluster.local");
         if (host.startsWith("{svc}")) {
             String name = pod.dnsName();
             host = name == null ? "{ip}" : host.replace("{svc}", name);
         }
         if (host.equals("{ip}")) {
-            if (address == null) {
+            // A Deployment's new pod may be a surplus one, so it counts only when it has an address or is stuck.
+            boolean expected = !pod.hasEnded()
+                    && !pod.isTerminating()
+                    && (pod.statefulSet() != null || status.state() == State.PENDING);
+            if (status.address() == null && !expected) {
                 return Found.NOTHING;
             }
-            host = UrlHost.bracketed(address);
+            host = status.address() == null ? NO_ADDRESS : UrlHost.bracketed(status.address());
         }
         Map<String, String> labels = new HashMap<>(Map.of("member", pod.name()));
         Optional.ofNullable(config.scheme()).ifPresent(scheme -> labels.put("__scheme__", scheme));

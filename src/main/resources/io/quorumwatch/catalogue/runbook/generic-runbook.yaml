@@ -118,6 +118,18 @@ causes:
     summary: A member belongs to a different {term:cluster} than its peers.
     explains: [member-booting, connectivity, leadership, history, progress, rounds]
     remedy: Check that the configured address of {member} is correct, then compare its {term:cluster} settings with those of its peers.
+  statefulset-scaled-to-zero:
+    summary: The members' StatefulSet was scaled to 0 replicas.
+    explains: &shutdown [member-down, member-booting, watcher-blind, connections-failing, split-brain-risk, connectivity, leadership, progress, rounds]
+    remedy: >-
+      Restore the earlier number of replicas with `kubectl scale statefulset -n {detail.namespace} {detail.statefulset} --replicas NUMBER`.
+      If the shutdown is intended, open a maintenance window with `--outage`.
+  statefulset-deleted:
+    summary: The members' StatefulSet was deleted.
+    explains: *shutdown
+    remedy: >-
+      Install the StatefulSet {detail.statefulset} again, and keep its volumes (`kubectl get pvc -n {detail.namespace}`). If it is gone for
+      good, remove {cluster} from the agent's configuration.
   pod-oom-killed:
     summary: A member's container was killed for lack of memory.
     explains: &pod [member-down, crash-loop, member-booting, connections-failing, split-brain-risk, connectivity, leadership, history, progress, rounds]

@@ -36,6 +36,8 @@ member-not-rejoined: "{subjects} restarted and {cannot} rejoin"
 file-descriptors-exhausted: "{subjects} {is} out of file descriptors"
 member-unstable: "{subjects} {is} failing repeatedly"
 crash-loop: "{subjects} {has} restarted repeatedly"
+statefulset-scaled-to-zero: the StatefulSet of {subjects} was scaled to 0
+statefulset-deleted: the StatefulSet of {subjects} was deleted
 pod-oom-killed: "{subjects} ran out of memory"
 pod-evicted: the kubelet {has} evicted {subjects}
 pod-pending: the pod of {subjects} {cannot} start

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -140,5 +141,48 @@ class PodTableTest {
                     .containsExactlyElementsOf(names.stream().map(listed::pod).toList());
             assertThat(changed).isEqualTo(!table.pod(name).equals(before));
         }
+    }
+
+    @Test
+    void aPendingPodWithoutADnsNameIsAMemberThatIsNotContacted() {
+        ObjectNode pod = Pods.with(POD, "/status", "{phase: Pending, conditions: [{reason: Unschedulable}]}");
+        pod.withObject("/spec").remove("subdomain");
+        PodTable table = table("2379", null, List.of(pod));
+
+        assertThat(table.found().members()).map(MemberConfig::name).containsExactly("etcd-0");
+        assertThat(table.pod("etcd-0").state()).isEqualTo(Pod.State.PENDING);
+        assertThat(table.pod("etcd-0").isAbsent()).isTrue();
+    }
+
+    @Test
+    void membersStayWhileTheirStatefulSetIsScaledToZero() {
+        PodTable table = table("2379", null, List.of(POD));
+        StatefulSets sets = table.statefulSets();
+        assertThat(sets.toRead()).isEmpty();
+
+        assertThat(table.update(POD, true)).isTrue();
+        assertThat(sets.toRead()).containsExactly("etcd");
+        assertThat(sets.accept("etcd", Pods.yaml("spec: {replicas: 0}"))).isTrue();
+        assertThat(table.found().members()).hasSize(1);
+        assertThat(table.pod("etcd-0").shutdown()).isEqualTo(new Pod.Shutdown("etcd", false));
+
+        assertThat(table.update(Pods.with(POD, "/metadata/uid", "next"), false)).isTrue();
+        assertThat(table.pod("etcd-0").shutdown()).isNull();
+        assertThat(sets.toRead()).isEmpty();
+    }
+
+    @Test
+    void deletingOneOfSeveralStatefulSetsIsNoShutdown() {
+        ObjectNode other = Pods.running("other-0", "10.0.0.6");
+        other.withObject("/metadata/ownerReferences/0").put("name", "other");
+        PodTable table = table("2379", null, List.of(POD, other));
+
+        assertThat(table.update(POD, true)).isTrue();
+        assertThat(table.statefulSets().accept("etcd", MissingNode.getInstance()))
+                .isTrue();
+
+        assertThat(table.found().members()).map(MemberConfig::name).containsExactly("other-0");
+        assertThat(table.pod("etcd-0").shutdown()).isNull();
+        assertThat(table.statefulSets().toRead()).isEmpty();
     }
 }
