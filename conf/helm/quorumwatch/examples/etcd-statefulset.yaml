@@ -4,6 +4,9 @@
 secrets: [etcd-client]
 
 config:
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/alerting.md.
+  notify:
+    alertmanagers: ["http://alertmanager-operated:9093"]
   clusters:
     - name: kv
       profile: etcd

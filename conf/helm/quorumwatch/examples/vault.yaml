@@ -5,6 +5,9 @@
 secrets: [vault-ca]
 
 config:
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/alerting.md.
+  notify:
+    alertmanagers: ["http://alertmanager-operated:9093"]
   clusters:
     - name: secrets
       profile: vault

@@ -2,6 +2,9 @@
 # The AdminServer must be on, and that chart's NetworkPolicy must let the agent reach ports 8080 and 2181.
 
 config:
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/alerting.md.
+  notify:
+    alertmanagers: ["http://alertmanager-operated:9093"]
   clusters:
     - name: coordination
       profile: zookeeper

@@ -42,6 +42,11 @@ client-ca-file: {{ quote . }}
 {{- toYaml $all -}}
 {{- end }}
 
+{{/* Identifies a cluster's pods in the webhook's path, so that an agent notices a cluster that it has not loaded. See Coverage.key. */}}
+{{- define "quorumwatch.coverage" -}}
+{{ .namespace }}.{{ regexFindAll `[\w./-]+` (toJson .selector) -1 | sortAlpha | join " " | sha256sum | trunc 12 }}
+{{- end }}
+
 {{/* A selector, as a mapping or in the syntax of kubectl, as a list of match expressions. */}}
 {{- define "quorumwatch.expressions" -}}
 {{- if kindIs "map" . -}}

@@ -7,7 +7,8 @@
 {{- range (include "quorumwatch.pods" . | fromYaml) }}
 {{- if .guarded }}{{ $guarded = append $guarded . }}{{ $namespaces = append $namespaces .namespace | uniq }}{{ end }}
 {{- end }}
-{{- $kept := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
+{{- $secret := lookup "v1" "Secret" .Release.Namespace $name }}
+{{- $kept := $secret.data | default dict }}
 {{- $data := dict "token" ($guard.token | b64enc | default $kept.token | default (randAlphaNum 40 | lower | b64enc)) }}
 {{- if not $guard.certManager.enabled }}
 {{- $data = merge $data (include "quorumwatch.certificate" (dict "name" $name "host" $host "kept" $kept) | fromYaml) }}
@@ -16,6 +17,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   {{- include "quorumwatch.guardMetadata" . | nindent 2 }}
+  annotations: {quorumwatch.io/coverage: "true"}
 data:
   {{- toYaml $data | nindent 2 }}
 ---
@@ -54,7 +56,13 @@ spec:
   issuerRef: {{ $guard.certManager.issuerRef | default (dict "name" $name) | toJson }}
 {{- end }}
 ---
-{{- $client := dict "service" (dict "name" $name "namespace" .Release.Namespace "path" (printf "/admit/%s" (b64dec $data.token))) }}
+{{- $path := printf "/admit/%s" (b64dec $data.token) }}
+{{- /* Agents up to 0.3.0 serve only that path. They still run during the upgrade from their chart, whose Secret lacks the annotation. */}}
+{{- $upgrading := and $secret (not (dig "metadata" "annotations" "quorumwatch.io/coverage" "" $secret)) }}
+{{- if not (or $upgrading (regexMatch `^v?0\.[0-3]\.` (toString .Values.image.tag))) }}
+{{- range $guarded }}{{ $path = printf "%s/%s" $path (include "quorumwatch.coverage" .) }}{{ end }}
+{{- end }}
+{{- $client := dict "service" (dict "name" $name "namespace" .Release.Namespace "path" $path) }}
 {{- with get $data "ca.crt" }}{{ $_ := set $client "caBundle" . }}{{ end }}
 {{- $policy := eq $guard.mode "warn" | ternary "Ignore" $guard.failurePolicy }}
 {{- $common := dict "admissionReviewVersions" (list "v1") "sideEffects" "NoneOnDryRun" "clientConfig" $client "failurePolicy" $policy "timeoutSeconds" $guard.timeoutSeconds }}

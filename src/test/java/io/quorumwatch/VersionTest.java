@@ -23,6 +23,7 @@ class VersionTest {
                 "conf/kubernetes/etcd-sidecar.yaml",
                 "src/docs/embedding.md",
                 "src/docs/installation.md",
+                "src/docs/kubernetes.md",
                 "src/docs/tutorial.md"
             })
     void hasTheVersionOfThePom(Path file) throws IOException {

@@ -3,3 +3,4 @@ image: {repository: localhost/quorumwatch, tag: lab}
 guard: {enabled: true}
 env: [{name: QUORUMWATCH_JAVA_OPTIONS, value: "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"}]
 resources: {requests: {cpu: 80m}}
+config: {notify: {alertmanagers: []}}

@@ -1,5 +1,7 @@
 package io.quorumwatch.kubernetes;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
@@ -32,7 +34,15 @@ record Decision(Kind kind, String reason, List<String> messages) {
 
     /** The refusal for a failure of the guard itself. */
     static Decision unsure(String error) {
-        return refuse("unavailable", "The guard cannot decide: " + error + ".");
+        return refuse(
+                "unavailable",
+                "The guard cannot decide: " + error
+                        + ". Retry in a few seconds, and check the agent's log if this lasts.");
+    }
+
+    /** The end of a refusal, rounded up to a second. */
+    static Instant time(Instant end) {
+        return end.plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS);
     }
 
     boolean allowed() {

@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 final class GuardRules {
 
     static final String HOLDER = "kubernetes-guard";
+    static final String RESERVED = "reserved";
 
     private static final String LAST_COPY = "It has survived the loss of quorum, so its data may be the last copy.";
 
@@ -78,7 +79,7 @@ final class GuardRules {
     }
 
     static Decision reservedBy(Reservation held) {
-        return Decision.refuse("reserved", held.describe());
+        return Decision.refuse(RESERVED, held.describe());
     }
 
     /** Pods go one at a time. The guard's own reservation yields after a minute, unless a pod that may serve would follow a broken one. */
@@ -135,16 +136,7 @@ final class GuardRules {
     /** For a pod whose vote is not needed, but which restart advice does not approve. */
     private Decision despiteAdvice(Member pod) {
         if (situation.isBlind() && !pod.responds()) {
-            return situation.members().stream()
-                                    .allMatch(each -> each.kind() != UNKNOWN || each.phase() != Phase.RUNNING)
-                            && pod.kind() != UNKNOWN
-                    ? new Decision(
-                            Kind.IN_TURN,
-                            "blind",
-                            List.of("The agent cannot see the cluster, so it decided from the readiness of the pods."))
-                    : Decision.refuse(
-                            "unavailable",
-                            "The agent cannot see the cluster. After a minute it decides from the readiness of the pods.");
+            return fromReadiness(pod);
         }
         if (mayServe(pod) || (pod.responds() && advice.specific() && works())) {
             return Decision.refuse(advice.reason(), advice.explanation());
@@ -162,8 +154,26 @@ final class GuardRules {
                 ? new Decision(Kind.IN_TURN, "serves-nobody", warnings)
                 : Decision.refuse(
                         "recently-failed",
-                        ("It served less than a minute ago, or has only just started. " + String.join(" ", warnings))
+                        ("It served less than a minute ago, or has only just started. If it still does not serve, it may go at "
+                                        + Decision.time(
+                                                situation.now().plusSeconds(Situation.LASTING_SECONDS - pod.seconds()))
+                                        + ". " + String.join(" ", warnings))
                                 .strip());
+    }
+
+    private Decision fromReadiness(Member pod) {
+        boolean undecided = pod.kind() == UNKNOWN
+                || situation.members().stream()
+                        .anyMatch(each -> each.kind() == UNKNOWN && each.phase() == Phase.RUNNING);
+        if (undecided) {
+            return Decision.refuse(
+                    "unavailable",
+                    "The agent cannot see the cluster. After a minute it decides from the readiness of the pods.");
+        }
+        return new Decision(
+                Kind.IN_TURN,
+                "blind",
+                List.of("The agent cannot see the cluster, so it decided from the readiness of the pods."));
     }
 
     private static boolean mayServe(Member pod) {

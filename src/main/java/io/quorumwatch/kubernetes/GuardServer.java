@@ -10,7 +10,6 @@ import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.Timers;
 import io.quorumwatch.web.BearerToken;
-import io.quorumwatch.web.RestartAdvisor;
 import io.quorumwatch.web.ServerOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -33,7 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves AdmissionReviews at {@code POST /admit/TOKEN}, on a port of its own. A review that cannot be decided is refused, because an
+ * Serves AdmissionReviews at {@code POST /admit/TOKEN}, on a port of its own. The path may continue with a {@link Coverage}.
+ * A review that cannot be decided is refused, because an
  * error would leave it to the webhook's {@code failurePolicy}, which may allow it.
  */
 public final class GuardServer extends VerticleBase {
@@ -41,7 +41,14 @@ public final class GuardServer extends VerticleBase {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BODY_BYTES = 3 << 20;
     private static final int MAX_IN_FLIGHT = 32;
-    private static final Outcome BUSY = new Outcome("", Decision.refuse("busy", "The guard has too many requests."));
+    private static final Outcome BUSY =
+            new Outcome("", Decision.refuse("busy", "The guard has too many requests. Retry in a few seconds."));
+    private static final Outcome NOT_LOADED = new Outcome(
+            "",
+            Decision.refuse(
+                    "not-loaded",
+                    "The webhook covers a cluster in this namespace that the agent has not loaded yet. That takes up to two minutes after helm upgrade. If it lasts, search the agent's log for config_reload_failed. Until then, the override works only with kubectl delete."));
+    private static final String PATH = "/admit/(?<token>[^/]+)(?<coverage>/.*)?";
 
     /** How long a bypass stays reported, so that every receiver gets it. */
     private static final Duration BYPASS_REPORTED = Duration.ofMinutes(10);
@@ -49,11 +56,11 @@ public final class GuardServer extends VerticleBase {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Logger logger = LoggerFactory.getLogger(GuardServer.class);
 
-    private final Function<Vertx, RestartAdvisor> advisors;
+    private final Function<Vertx, Advisor> advisors;
     private final GuardCollector decisions;
     private final Consumer<@Nullable String> bypasses;
     private final AgentClock clock;
-    private final Map<String, PodGuard> guards = new TreeMap<>();
+    private final Map<String, GuardedCluster> guards = new TreeMap<>();
     private GuardConfig config;
     private @Nullable HttpServer server;
     private @Nullable Alarm bypassEnds;
@@ -65,7 +72,7 @@ public final class GuardServer extends VerticleBase {
     /** The consumer gets a description when the guard was bypassed, and null when that has not happened for a while. */
     public GuardServer(
             GuardConfig config,
-            Function<Vertx, RestartAdvisor> advisors,
+            Function<Vertx, Advisor> advisors,
             GuardCollector decisions,
             Consumer<@Nullable String> bypasses,
             AgentClock clock) {
@@ -81,8 +88,8 @@ public final class GuardServer extends VerticleBase {
         bypassEnds = new Alarm(Timers.of(vertx), clock, () -> bypasses.accept(null));
         guard(config);
         Router router = Router.router(vertx);
-        router.post("/admit/:token").handler(this::authorize);
-        router.post("/admit/:token")
+        router.postWithRegex(PATH).handler(this::authorize);
+        router.postWithRegex(PATH)
                 .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
                 .handler(this::admit);
         // The router would log the URI, which holds the token.
@@ -100,7 +107,7 @@ public final class GuardServer extends VerticleBase {
         // Requests in progress are finished, because an unanswered one would be allowed.
         return Objects.requireNonNull(server)
                 .shutdown(DEFAULT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                .andThen(closed -> guards.values().forEach(PodGuard::close));
+                .andThen(closed -> guards.values().forEach(GuardedCluster::close));
     }
 
     /** Applies everything but the address. Without a configuration, no pod is guarded. May be called from any thread. */
@@ -114,19 +121,19 @@ public final class GuardServer extends VerticleBase {
     }
 
     private void guard(@Nullable GuardConfig next) {
-        Map.copyOf(guards).forEach((name, guard) -> {
-            if (next == null || !guard.config().equals(next.clusters().get(name))) {
+        Map.copyOf(guards).forEach((name, cluster) -> {
+            if (next == null || !cluster.guard().config().equals(next.clusters().get(name))) {
                 guards.remove(name);
-                guard.close();
+                cluster.close();
             }
         });
         if (next != null) {
             config = next;
             next.clusters().forEach((name, pods) -> {
                 if (!guards.containsKey(name)) {
-                    PodGuard guard = new PodGuard(vertx, name, pods, advisors.apply(vertx), this::unreviewed, clock);
-                    guards.put(name, guard);
-                    guard.start();
+                    guards.put(
+                            name,
+                            GuardedCluster.start(vertx, name, pods, advisors.apply(vertx), this::unreviewed, clock));
                 }
             });
         }
@@ -153,7 +160,7 @@ public final class GuardServer extends VerticleBase {
                     } else {
                         bypassed("wrong-token", "the webhook was called with a wrong token");
                         request.request().resume();
-                        reject(request, 403, "the path does not end in the content of guard.token-file");
+                        reject(request, 403, "the path does not contain the content of guard.token-file");
                     }
                 });
     }
@@ -179,26 +186,36 @@ public final class GuardServer extends VerticleBase {
         Duration timeout = Objects.requireNonNullElse(
                 DurationText.parse("" + request.queryParams().get("timeout")), DEFAULT_TIMEOUT);
         // Failing instead would let a large drain push a member's eviction through.
-        var unused = (inFlight >= MAX_IN_FLIGHT ? Future.succeededFuture(BUSY) : decide(removal))
+        var unused = (inFlight >= MAX_IN_FLIGHT
+                        ? Future.succeededFuture(BUSY)
+                        : decide(removal, Coverage.parse(request.pathParam("coverage"))))
                 .timeout(Math.max(1, timeout.toMillis() * 9 / 10), TimeUnit.MILLISECONDS)
                 .otherwise(timedOut -> new Outcome("", Decision.unsure("the review timed out")))
                 .onSuccess(outcome -> respond(request, uid, removal, outcome));
     }
 
     /** A pod can be a member of several clusters, and needs the approval of each. */
-    private Future<Outcome> decide(Removal removal) {
+    private Future<Outcome> decide(Removal removal, Coverage coverage) {
+        boolean loaded = coverage.isLoaded(
+                removal.namespace(),
+                guards.values().stream().map(each -> each.guard().config()).toList());
         inFlight++;
         Future<Outcome> result = Future.succeededFuture(new Outcome("", Decision.NOT_GUARDED));
-        for (Map.Entry<String, PodGuard> guard : new TreeMap<>(guards).entrySet()) {
+        for (Map.Entry<String, GuardedCluster> guard : new TreeMap<>(guards).entrySet()) {
             result = result.compose(earlier -> earlier.decision().allowed()
                     ? guard.getValue()
+                            .guard()
                             .review(removal, config.reserveFor())
                             .otherwise(failure -> Decision.unsure(String.valueOf(failure.getMessage())))
                             .map(next ->
                                     next.equals(Decision.NOT_GUARDED) ? earlier : new Outcome(guard.getKey(), next))
                     : Future.succeededFuture(earlier));
         }
-        return result.andThen(done -> inFlight--);
+        return result.map(outcome ->
+                        !loaded && outcome.decision().equals(Decision.NOT_GUARDED) && !removal.needsNoReview()
+                                ? NOT_LOADED
+                                : outcome)
+                .andThen(done -> inFlight--);
     }
 
     /** Every refusal ends with a step that works. */

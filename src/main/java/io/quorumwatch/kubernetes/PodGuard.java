@@ -1,80 +1,61 @@
 package io.quorumwatch.kubernetes;
 
-import io.quorumwatch.client.KubernetesApi;
+import io.quorumwatch.client.KubernetesObjects;
 import io.quorumwatch.client.PodObject;
 import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.health.restart.Contribution;
 import io.quorumwatch.health.restart.Reservation;
 import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.kubernetes.Decision.Kind;
-import io.quorumwatch.source.discovery.PodSource;
 import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Timers;
-import io.quorumwatch.web.RestartAdvisor;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Guards the pods of one cluster: gathers the facts for {@link GuardRules}, and reserves what they approve. Used on one context. */
 final class PodGuard {
-
-    /** A pod that is scaled away never returns, so its reservation only has to last until it is terminating. */
-    private static final Duration SCALE_DOWN = Duration.ofMinutes(1);
-
-    /** How long after an approval the pod must be terminating. A disruption budget or another webhook can still refuse. */
-    private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(20);
 
     /** Requests for advice that fail further apart do not show that it was unavailable in between. */
     private static final Duration SAME_FAILURE = Duration.ofMinutes(2);
 
     private final String cluster;
     private final KubernetesConfig config;
-    private final KubernetesApi api;
+    private final KubernetesObjects api;
     private final PodView view;
-    private final PodSource watch;
-    private final RestartAdvisor advisor;
-    private final Timers timers;
+    private final Advisor advisor;
     private final AgentClock clock;
-
-    /** The timer that checks each recent approval, by the pod's uid. */
-    private final Map<String, Alarm> approved = new HashMap<>();
+    private final RecentApprovals approved = new RecentApprovals();
 
     private Instant firstFailure = Instant.MIN;
     private Instant lastFailure = Instant.MIN;
 
     /** The consumer gets a description of each deletion that passed the guard by. */
     PodGuard(
-            Vertx vertx,
             String cluster,
             KubernetesConfig config,
-            RestartAdvisor advisor,
+            KubernetesObjects api,
+            Advisor advisor,
             Consumer<String> bypasses,
             AgentClock clock) {
         this.cluster = cluster;
         this.config = config;
         this.advisor = advisor;
         this.clock = clock;
-        timers = Timers.of(vertx);
-        api = new KubernetesApi(vertx, config);
+        this.api = api;
         view = new PodView(config.port(), deleted -> checkReviewed(deleted, bypasses));
-        watch = new PodSource(vertx, config, view, clock, () -> {});
     }
 
-    void start() {
-        watch.start();
-    }
-
-    void close() {
-        watch.stop();
-        approved.values().forEach(Alarm::cancel);
-        var unused = api.close();
+    /** A watch must keep it up to date. */
+    PodView view() {
+        return view;
     }
 
     KubernetesConfig config() {
@@ -98,18 +79,54 @@ final class PodGuard {
             return Future.failedFuture(view.error().orElseThrow());
         }
         PodObject pod = found.get();
-        return Workload.exemption(removal.user(), pod)
-                .map(reason -> Future.succeededFuture(Decision.atOnce(reason)))
-                .orElseGet(() -> Workload.read(api, config.namespace(), pod)
+        return Workload.exemption(removal.user(), pod, view.pods())
+                .map(reason -> Future.succeededFuture(approve(removal, pod, Decision.atOnce(reason), clock.wall())))
+                .orElseGet(() -> Workload.read(api, config.namespace(), pod, view.pods())
                         .compose(workload -> workload.ends()
-                                ? Future.succeededFuture(Decision.atOnce("workload-ending"))
+                                ? Future.succeededFuture(
+                                        approve(removal, pod, Decision.atOnce("workload-ending"), clock.wall()))
                                 : facts(pod, workload)
-                                        .compose(facts -> decide(removal, pod, workload, facts, reserveFor))))
-                .onSuccess(decision -> {
-                    if (decision.allowed() && !removal.dryRun()) {
-                        confirmLater(pod);
-                    }
-                });
+                                        .compose(facts -> decide(removal, pod, workload, facts, reserveFor))));
+    }
+
+    /** Ends the reservations of pods that were not removed after all, or that are gone for good. Call it every second. */
+    Future<?> tick() {
+        List<Reservation> recent = advisor.reservations().recent(cluster);
+        Instant now = clock.wall();
+        if (view.error().isPresent()
+                || (new Turns(recent, view, now).overdue().isEmpty()
+                        && completed(recent, view, now).isEmpty())) {
+            return Future.succeededFuture();
+        }
+        // A watch can stall unnoticed, so only a new list proves it. After a failure, the next tick tries again.
+        return api.pods()
+                .compose(list -> {
+                    PodView listed = new PodView(config.port(), deleted -> {});
+                    listed.replace(list.path("items"));
+                    List<Future<?>> changes = new ArrayList<>();
+                    new Turns(recent, listed, now)
+                            .overdue()
+                            .forEach(turn -> changes.add(advisor.reservations().expire(turn, Turns.end(turn))));
+                    completed(recent, listed, now)
+                            .forEach(each -> changes.add(advisor.reservations().complete(each)));
+                    return Future.join(changes);
+                })
+                .otherwiseEmpty();
+    }
+
+    private static List<Reservation> completed(List<Reservation> recent, PodView pods, Instant now) {
+        return recent.stream()
+                .filter(each -> each.approval() != null && each.approval().permanent())
+                .filter(each ->
+                        now.isBefore(each.until()) && pods.pod(each.member()).isEmpty())
+                .toList();
+    }
+
+    private Decision approve(Removal removal, PodObject pod, Decision decision, Instant turnBegan) {
+        if (!removal.dryRun()) {
+            approved.add(pod, turnBegan);
+        }
+        return decision;
     }
 
     private Future<RestartFacts> facts(PodObject pod, Workload workload) {
@@ -139,7 +156,7 @@ final class PodGuard {
         }
         Instant now = clock.wall();
         Map<String, PodState> pods = new HashMap<>();
-        view.pods().forEach(each -> pods.put(each.name(), PodState.of(each, approved.containsKey(each.uid()), now)));
+        view.pods().forEach(each -> pods.put(each.name(), approved.state(each, now)));
         pods.put(pod.name(), PodState.of(pod, false, now));
         Reservation held = advisor.reservations().active(cluster, now).orElse(null);
         Situation situation = new Situation(facts, pods, held, now);
@@ -149,73 +166,60 @@ final class PodGuard {
         }
         GuardRules rules = new GuardRules(situation);
         Decision decision = rules.decide(member, workload.nodeLost());
+        List<Reservation> recent = advisor.reservations().recent(cluster);
         if (!decision.allowed()) {
-            String steps = rules.mayGoInstead(member)
-                            .map(other -> " " + other.name() + " does not serve. Repair it, or delete it first: kubectl"
-                                    + " delete pod -n " + config.namespace() + " " + other.name() + ".")
-                            .orElse("")
-                    + (workload.scaledAway() ? " To scale down, first remove each member from the cluster." : "");
-            return Future.succeededFuture(
-                    Decision.refuse(decision.reason(), decision.messages().get(0) + steps));
+            Refusals refusals = new Refusals(cluster, config.namespace(), view, recent, workload);
+            return Future.succeededFuture(refusals.explain(decision, held, rules.mayGoInstead(member)));
         }
         // An operator who has reserved the restart of this member is now carrying it out.
         boolean byOperator = held != null && !held.holder().equals(GuardRules.HOLDER);
-        if (decision.kind() == Kind.AT_ONCE || removal.dryRun() || byOperator) {
+        if (decision.kind() == Kind.AT_ONCE || byOperator) {
+            return Future.succeededFuture(approve(removal, pod, decision, now));
+        }
+        Reservation.PodApproval request =
+                new Reservation.PodApproval(pod.uid(), removal.isEviction(), workload.scaledAway());
+        Turns turns = new Turns(recent, view, now);
+        Optional<Instant> nextTurn = turns.waitsUntil(request);
+        if (nextTurn.isPresent()) {
+            return Future.succeededFuture(
+                    Refusals.unusedApproval(nextTurn.get(), request.eviction(), config.namespace()));
+        }
+        if (removal.dryRun()) {
             return Future.succeededFuture(decision);
         }
-        Instant until = now.plus(workload.scaledAway() ? SCALE_DOWN : reserveFor);
-        Reservation claim = new Reservation(
-                cluster,
-                pod.name(),
-                GuardRules.HOLDER,
-                now,
-                until.truncatedTo(ChronoUnit.SECONDS),
-                facts.members().stream()
-                        .filter(each -> each.member().equals(pod.name()))
-                        .findFirst()
-                        .map(Contribution::processStart)
-                        .orElse(null));
-        boolean silence = decision.kind() == Kind.PLANNED && !workload.scaledAway();
-        // A reservation that has yielded ends, and so does the silence of a planned restart that has gone wrong.
-        Future<?> superseded = held == null || (silence && held.member().equals(pod.name()))
-                ? Future.succeededFuture()
-                : release(held.member());
-        return superseded
-                .compose(released -> advisor.reservations().reserve(claim, silence))
-                .map(granted -> granted.equals(claim) ? decision : GuardRules.reservedBy(granted));
+        Instant until = now.plus(reserveFor).truncatedTo(ChronoUnit.SECONDS);
+        // A retry claims the same reservation again, because the fleet may not have confirmed it yet.
+        Reservation claim = turns.open(request)
+                .orElseGet(() -> new Reservation(
+                        cluster, pod.name(), GuardRules.HOLDER, now, until, processStart(facts, pod), request));
+        return reserve(claim, held, decision.kind() == Kind.PLANNED)
+                .map(granted -> granted.equals(claim)
+                        ? approve(removal, pod, decision, claim.from())
+                        : GuardRules.reservedBy(granted));
     }
 
-    private Future<?> release(String member) {
-        return advisor.reservations().release(cluster, member, GuardRules.HOLDER);
+    private static @Nullable Double processStart(RestartFacts facts, PodObject pod) {
+        return facts.members().stream()
+                .filter(each -> each.member().equals(pod.name()))
+                .findFirst()
+                .map(Contribution::processStart)
+                .orElse(null);
     }
 
-    /** Releases the reservation of a pod that was not removed after all, because it silences that member and blocks the others. */
-    private void confirmLater(PodObject pod) {
-        Alarm check = approved.computeIfAbsent(
-                pod.uid(),
-                uid -> new Alarm(timers, clock, () -> {
-                    approved.remove(uid);
-                    boolean stays = view.error().isEmpty()
-                            && view.pod(pod.name())
-                                    .filter(now -> now.uid().equals(uid) && !Workload.isBeingDeleted(now.json()))
-                                    .isPresent();
-                    // Another agent may have approved it again meanwhile.
-                    boolean renewed = advisor.reservations()
-                            .active(cluster, clock.wall())
-                            .filter(held -> held.from().isAfter(clock.wall().minus(CONFIRM_WITHIN.dividedBy(2))))
-                            .isPresent();
-                    if (stays && !renewed) {
-                        var unused = release(pod.name());
-                    }
-                }));
-        check.setIn(CONFIRM_WITHIN);
+    /** A reservation that has yielded ends, and so does the silence of a planned restart that has gone wrong. */
+    private Future<Reservation> reserve(Reservation claim, @Nullable Reservation held, boolean silence) {
+        Future<?> superseded =
+                held == null || (held.member().equals(claim.member()) && (silence || Turns.isUnused(held, view)))
+                        ? Future.succeededFuture()
+                        : advisor.reservations().release(cluster, held.member(), GuardRules.HOLDER);
+        return superseded.compose(released -> advisor.reservations().reserve(claim, silence));
     }
 
     /** Any agent of a fleet may have approved it, but the approval of a StatefulSet's serving member always leaves a reservation. */
     private void checkReviewed(PodObject pod, Consumer<String> bypasses) {
-        boolean explained = approved.containsKey(pod.uid())
-                || !Workload.isInStatefulSet(pod)
-                || Workload.exemption("", pod).isPresent()
+        boolean explained = approved.contains(pod, clock.wall())
+                || pod.statefulSet() == null
+                || Workload.exemption("", pod, view.pods()).isPresent()
                 || PodState.of(pod, false, clock.wall()).phase() != PodState.Phase.RUNNING
                 || !advisor.serves(cluster, pod.name())
                 || advisor.reservations()
@@ -223,11 +227,13 @@ final class PodGuard {
                         .filter(held -> held.member().equals(pod.name()))
                         .isPresent();
         if (!explained) {
-            var unused = Workload.read(api, config.namespace(), pod).onSuccess(workload -> {
-                if (!workload.ends() && !workload.nodeLost()) {
-                    bypasses.accept(pod.name() + " of " + cluster + " was deleted without the guard's approval");
-                }
-            });
+            var unused = Workload.read(api, config.namespace(), pod, view.pods())
+                    .onSuccess(workload -> {
+                        if (!workload.ends() && !workload.nodeLost()) {
+                            bypasses.accept(
+                                    pod.name() + " of " + cluster + " was deleted without the guard's approval");
+                        }
+                    });
         }
     }
 }

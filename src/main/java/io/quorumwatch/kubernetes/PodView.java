@@ -39,7 +39,7 @@ final class PodView implements PodSource.Table {
     public boolean update(JsonNode json, boolean deleted) {
         PodObject pod = new PodObject(json, port);
         PodObject before = pods.remove(pod.name());
-        if (before != null && !Workload.isBeingDeleted(before.json()) && (deleted || Workload.isBeingDeleted(json))) {
+        if (before != null && !before.isTerminating() && (deleted || pod.isTerminating())) {
             deletions.accept(before);
         }
         if (!deleted && pod.mayBeMember()) {

@@ -1,6 +1,8 @@
 package io.quorumwatch.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.client.PodObject;
+import java.util.List;
 
 /**
  * A request to delete or evict a pod.
@@ -8,6 +10,17 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param oldPod the pod that is deleted; a missing node for an eviction, which carries only the name
  */
 record Removal(String namespace, String name, String user, boolean dryRun, JsonNode oldPod) {
+
+    /** Whether the request alone shows that it may pass, whatever cluster the pod belongs to. */
+    boolean needsNoReview() {
+        return name.isEmpty()
+                || Workload.exemption(user, new PodObject(oldPod, ""), List.of())
+                        .isPresent();
+    }
+
+    boolean isEviction() {
+        return !oldPod.isObject();
+    }
 
     /** Reads the {@code request} of an AdmissionReview. The name is empty if it is about anything else. */
     static Removal of(JsonNode request) {

@@ -125,6 +125,7 @@ public final class MaintenanceManager extends VerticleBase {
             Map<String, Set<String>> addresses = new HashMap<>();
             Stream.concat(fleetClusters.stream(), config.clusters().stream())
                     .forEach(cluster -> addresses.put(cluster.name(), addresses(cluster)));
+            reservations.observe(config.clusters());
             reservations.configure(
                     addresses, config.fleet() == null ? 0 : config.fleet().size());
             settings = new Settings(windows, Map.copyOf(members), config.http().writeTokenFile());

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,12 +24,17 @@ final class PlannedRestarts {
 
     private final Map<Window, Instant> endedAt = new HashMap<>();
     private List<Window> held = List.of();
+    private final PodReplacements replacements;
+
+    PlannedRestarts(PodReplacements replacements) {
+        this.replacements = replacements;
+    }
 
     List<Window> update(
             WindowSet set, Function<Window, Reservation> read, Predicate<Reservation> fulfilled, Instant now) {
         held.stream().filter(each -> set.tombstones().containsKey(each.id())).forEach(each -> endedAt.put(each, now));
         held = set.windows().values().stream()
-                .filter(each -> each.scope().restart())
+                .filter(each -> each.scope().restart() && replacements.isAsPlanned(read.apply(each), now))
                 .toList();
         List<Window> windows = new ArrayList<>();
         held.forEach(
@@ -36,13 +42,16 @@ final class PlannedRestarts {
         Map.copyOf(endedAt).forEach((each, at) -> {
             Reservation ended = read.apply(each);
             Instant until = at.plus(fulfilled.test(ended) ? SETTLING : LAG);
-            if (now.isBefore(until)) {
+            if (now.isBefore(until) && replacements.isAsPlanned(ended, now)) {
                 windows.add(window(each, ended, until, "after a planned restart"));
             } else {
                 endedAt.remove(each);
             }
         });
-        return windows;
+        // Each retry of an approval stores the same reservation again.
+        Map<Maintenance, Window> distinct = new LinkedHashMap<>();
+        windows.forEach(each -> distinct.putIfAbsent(each.scope(), each));
+        return List.copyOf(distinct.values());
     }
 
     private static Window window(Window stored, Reservation of, Instant until, String reason) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.maintenance;
 
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.Membership;
 import io.quorumwatch.health.restart.Reservation;
@@ -57,7 +58,8 @@ public final class Reservations {
     private final Function<String, @Nullable ClusterState> states;
     private final Updates updates;
     private final AgentClock clock;
-    private final PlannedRestarts planned = new PlannedRestarts();
+    private final PodReplacements replacements = new PodReplacements();
+    private final PlannedRestarts planned = new PlannedRestarts(replacements);
     private final AtomicInteger largestFleet = new AtomicInteger();
     private volatile int configuredSize;
     private volatile Map<String, Set<String>> addresses = Map.of();
@@ -89,6 +91,11 @@ public final class Reservations {
         });
     }
 
+    /** Takes the watched clusters with their pods. Call it on the manager's context. */
+    void observe(List<ClusterConfig> clusters) {
+        replacements.observe(clusters);
+    }
+
     /** Sets the address fingerprints of each cluster, and {@code fleet.size} or 0. */
     void configure(Map<String, Set<String>> clusters, int fleetSize) {
         addresses = clusters;
@@ -102,10 +109,11 @@ public final class Reservations {
                 store.set(), window -> window.toReservation(addresses), each -> isFulfilled(each, now), now);
     }
 
-    /** The reservations that have not been ended, as the rules see them. */
+    /** The reservations that have not been ended, as the rules see them. A pod's removal counts only once it has begun. */
     List<Approval> approvals() {
         return store.set().windows().values().stream()
                 .map(window -> window.toReservation(addresses))
+                .filter(each -> !replacements.isUnused(each))
                 .map(each -> new Approval(each.cluster(), each.member(), each.from(), each.until()))
                 .toList();
     }
@@ -154,6 +162,38 @@ public final class Reservations {
                     }
                     return push().map(unconfirmed -> new Released(any, unconfirmed));
                 }));
+    }
+
+    /** The cluster's reservations that are held, or that expired within the last hour. May be called from any thread. */
+    public List<Reservation> recent(String cluster) {
+        return store.set().windows().values().stream()
+                .map(window -> window.toReservation(addresses))
+                .filter(each -> each.cluster().equals(cluster))
+                .distinct()
+                .toList();
+    }
+
+    /** Makes a reservation expire at an earlier time. Unlike a released one, it stays in {@link #recent} on every agent. */
+    public Future<?> expire(Reservation unused, Instant at) {
+        Callable<Boolean> shorten = () -> {
+            WindowSet change = WindowSet.EMPTY;
+            for (Window window : store.set().windows().values()) {
+                if (window.toReservation(addresses).equals(unused)) {
+                    change = change.end(window).add(window.expiredAt(at));
+                }
+            }
+            log(unused).addKeyValue("reason", "unused").log("restart_reservation_ended");
+            return store.merge(change, clock.wall());
+        };
+        return OnContext.run(
+                Objects.requireNonNull(context), () -> updates.run(shorten).compose(stored -> push()));
+    }
+
+    /** Ends the reservation of a member that has gone for good. May be called from any thread. */
+    public Future<?> complete(Reservation removed) {
+        return OnContext.run(
+                Objects.requireNonNull(context),
+                () -> end("removed", removed::equals).compose(any -> push()));
     }
 
     /** Ends fulfilled reservations, drops expired ones, and retries failed writes. */

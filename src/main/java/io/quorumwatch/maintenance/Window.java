@@ -21,18 +21,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param processStart see {@link Reservation#processStart}
  * @param addresses fingerprints that identify a reservation's cluster under another name
+ * @param approval see {@link Reservation#approval}
  */
 public record Window(
         String id,
         Maintenance scope,
         @Nullable String author,
         @Nullable Double processStart,
-        Set<String> addresses) {
+        Set<String> addresses,
+        Reservation.@Nullable PodApproval approval) {
 
     private static final String CONFIGURED = "config-";
 
     Window(String id, Maintenance scope, @Nullable String author) {
-        this(id, scope, author, null, Set.of());
+        this(id, scope, author, null, Set.of(), null);
     }
 
     static Window create(Maintenance scope, @Nullable String author) {
@@ -48,7 +50,14 @@ public record Window(
                 false,
                 null,
                 silence);
-        return new Window(randomId(), scope, reservation.holder(), reservation.processStart(), addresses);
+        return new Window(
+                randomId(), scope, reservation.holder(), reservation.processStart(), addresses, reservation.approval());
+    }
+
+    /** A record that this reservation ended unused at that time. Every agent derives the same one. */
+    Window expiredAt(Instant end) {
+        Maintenance shorter = new Maintenance(scope.clusters(), scope.members(), scope.from(), end, false, null);
+        return new Window(id + "-unused", shorter, author, processStart, addresses, approval);
     }
 
     /** The inverse of {@link #of}, under the name that its cluster has among these, which are given with their addresses. */
@@ -67,7 +76,8 @@ public record Window(
                 String.valueOf(author),
                 Objects.requireNonNullElse(scope.from(), Instant.MIN),
                 scope.until(),
-                processStart);
+                processStart,
+                approval);
     }
 
     private static String randomId() {
@@ -92,7 +102,17 @@ public record Window(
                         json.getBoolean("silence", false)),
                 json.getString("author"),
                 json.containsKey("process_start") ? Double.valueOf(json.getString("process_start")) : null,
-                names(json.getJsonArray("addresses", JsonArray.of())));
+                names(json.getJsonArray("addresses", JsonArray.of())),
+                readApproval(json.getJsonObject("approval")));
+    }
+
+    private static Reservation.@Nullable PodApproval readApproval(@Nullable JsonObject json) {
+        return json == null
+                ? null
+                : new Reservation.PodApproval(
+                        Objects.requireNonNull(json.getString("pod_uid")),
+                        json.getBoolean("eviction"),
+                        json.getBoolean("permanent"));
     }
 
     private static Set<String> names(JsonArray names) {
@@ -119,6 +139,17 @@ public record Window(
         }
         if (scope.restart()) {
             json.put("silence", true);
+        }
+        if (approval != null) {
+            json.put(
+                    "approval",
+                    JsonObject.of(
+                            "pod_uid",
+                            approval.podUid(),
+                            "eviction",
+                            approval.eviction(),
+                            "permanent",
+                            approval.permanent()));
         }
         // As text, because the checksum needs a value that is encoded again exactly as it was read.
         return processStart == null ? json : json.put("process_start", processStart.toString());

@@ -20,6 +20,7 @@ import io.quorumwatch.judge.ConcernEvaluator;
 import io.quorumwatch.judge.ConcernJudge;
 import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.profile.concern.CrossClusterEvaluator;
+import io.quorumwatch.state.Approval;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
@@ -95,6 +96,10 @@ final class ReplayedAgent {
         aggregation.watch(plans, start);
         universes = ConcernRules.universes(plans);
         plans.forEach(plan -> clusters.put(plan.watched(), new Cluster(plan, settlingPeriod)));
+        useWindows(windows);
+    }
+
+    void useWindows(List<Maintenance> windows) {
         clusters.values().forEach(cluster -> cluster.incidents.useWindows(windows));
     }
 
@@ -127,9 +132,13 @@ final class ReplayedAgent {
     }
 
     void accept(MemberReading reading) {
+        accept(reading, List.of());
+    }
+
+    void accept(MemberReading reading, List<Approval> approvals) {
         Cluster cluster = cluster(reading.watched());
         now = Instants.later(now, reading.answeredAt());
-        cluster.state = cluster.state.with(reading);
+        cluster.state = cluster.state.with(reading, approvals);
         aggregation.accept(cluster.state, now);
         boolean unused = cluster.incidents.accept(cluster.state);
         evaluate(cluster, evaluator -> evaluator.accept(cluster.state, now, nanos()));

@@ -4,6 +4,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.health.history.History;
 import io.quorumwatch.health.history.HistoryRecorder;
+import io.quorumwatch.kubernetes.Advisor;
 import io.quorumwatch.kubernetes.GuardServer;
 import io.quorumwatch.metrics.GuardCollector;
 import io.quorumwatch.metrics.MetricsHandler;
@@ -80,7 +81,7 @@ final class HttpAssembly {
                 ? null
                 : new GuardServer(
                         config.guard(),
-                        vertx -> new RestartAdvisor(vertx, served, clock),
+                        vertx -> Advisor.of(new RestartAdvisor(vertx, served, clock)),
                         decisions,
                         outputs.selfReport()::guardBypassed,
                         clock);

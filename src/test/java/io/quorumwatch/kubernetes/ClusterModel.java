@@ -1,7 +1,5 @@
 package io.quorumwatch.kubernetes;
 
-import io.quorumwatch.health.restart.Contribution;
-import io.quorumwatch.health.restart.Contribution.Kind;
 import io.quorumwatch.health.restart.Reservation;
 import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.kubernetes.PodState.Phase;
@@ -91,39 +89,8 @@ record ClusterModel(List<Node> nodes, Reservation reservation) {
         return hasQuorum() && (node.process() == Behaviour.SOUND || node.process() == Behaviour.HIDDEN);
     }
 
-    /** Like the real advice, it knows nothing about pods. */
     RestartFacts advice(int target) {
-        Node node = nodes.get(target);
-        long others = count(each -> serves(each) && each.responds()) - (serves(node) && node.responds() ? 1 : 0);
-        boolean spare = others == nodes.size() - 1 && others >= majority();
-        String reason = node.process() == Behaviour.DEAD && node.phase() == Phase.NOT_RUNNING
-                ? "already-down"
-                : spare && node.process() == Behaviour.SOUND
-                        ? "tolerated"
-                        : spare && node.lasting() && node.process() != Behaviour.HIDDEN
-                                ? "already-failing"
-                                : "condition-true";
-        List<Contribution> members = IntStream.range(0, nodes.size())
-                .mapToObj(i -> new Contribution(
-                        "" + i,
-                        true,
-                        nodes.get(i).responds(),
-                        observe(nodes.get(i)),
-                        nodes.get(i).lasting() ? 60 : 59,
-                        null))
-                .toList();
-        return new RestartFacts(
-                !reason.equals("condition-true"), reason, false, "Why.", List.of(), majority(), members);
-    }
-
-    private Kind observe(Node node) {
-        return switch (node.process()) {
-            case SOUND -> hasQuorum() ? Kind.SERVES : Kind.WAITS;
-            case FAILS_CHECKS -> hasQuorum() ? Kind.VOTES : Kind.WAITS;
-            case BROKEN -> Kind.FAULTY;
-            case HIDDEN -> Kind.UNKNOWN;
-            case DEAD -> count(Node::responds) > 0 ? Kind.ABSENT : Kind.UNKNOWN;
-        };
+        return ModelAdvice.of(nodes, target);
     }
 
     /** A pod is ready while its member serves. */

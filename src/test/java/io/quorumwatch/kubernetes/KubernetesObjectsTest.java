@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.client.PodObject;
 import io.quorumwatch.testing.Pods;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class KubernetesObjectsTest {
             /status/conditions          | '[{type: Ready, status: "False"}]'           |
             """)
     void exemptsOnlyAPodThatIsOverriddenOrHasEnded(String pointer, String value, String reason) {
-        assertThat(Workload.exemption("alice", new PodObject(Pods.with(POD, pointer, value), "2379"))
+        assertThat(Workload.exemption("alice", new PodObject(Pods.with(POD, pointer, value), "2379"), List.of())
                         .orElse(null))
                 .isEqualTo(reason);
     }
@@ -54,9 +55,9 @@ class KubernetesObjectsTest {
     void theGarbageCollectorMayDeleteButTheStatefulSetControllerNeedsAdvice() {
         PodObject pod = new PodObject(POD, "2379");
 
-        assertThat(Workload.exemption("system:serviceaccount:kube-system:generic-garbage-collector", pod))
+        assertThat(Workload.exemption("system:serviceaccount:kube-system:generic-garbage-collector", pod, List.of(pod)))
                 .contains("workload-ending");
-        assertThat(Workload.exemption("system:serviceaccount:kube-system:statefulset-controller", pod))
+        assertThat(Workload.exemption("system:serviceaccount:kube-system:statefulset-controller", pod, List.of(pod)))
                 .isEmpty();
     }
 

@@ -12,10 +12,19 @@ import org.junit.jupiter.api.Test;
 class PlannedRestartsTest {
 
     private final Window reserved = Window.of(
-            new Reservation("kv", "m1", "job", Instant.EPOCH, Instant.ofEpochSecond(60), 1.0), true, Set.of("m1:2379"));
+            new Reservation(
+                    "kv",
+                    "m1",
+                    "job",
+                    Instant.EPOCH,
+                    Instant.ofEpochSecond(60),
+                    1.0,
+                    new Reservation.PodApproval("uid", true, false)),
+            true,
+            Set.of("m1:2379"));
     private final WindowSet held = WindowSet.EMPTY.add(reserved);
     private final WindowSet ended = held.end(reserved);
-    private final PlannedRestarts planned = new PlannedRestarts();
+    private final PlannedRestarts planned = new PlannedRestarts(new PodReplacements());
 
     private boolean silences(WindowSet set, int second, boolean returned) {
         Instant now = Instant.ofEpochSecond(second);

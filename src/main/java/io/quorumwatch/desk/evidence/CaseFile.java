@@ -68,11 +68,12 @@ public final class CaseFile {
         windows = List.copyOf(declared);
     }
 
-    /** The windows on this cluster or any of its members. */
+    /** The windows on this cluster or any of its members. Discovery can drop a member for a moment during its restart. */
     public List<Maintenance> maintenance() {
         return windows.stream()
                 .filter(window -> window.isOn(plan().watched())
                         && (window.members().isEmpty()
+                                || window.restart()
                                 || window.members().stream().anyMatch(members::containsKey)))
                 .toList();
     }

@@ -58,7 +58,12 @@ public record Contribution(
                 ? member.up() && !quorum.failsClients(member) ? Kind.SERVES : Kind.UNKNOWN
                 : switch (reason) {
                     case LEARNER -> Kind.SERVES;
-                    case UNHEALTHY, LAGGING -> member.up() && state.soleLeader(now) != null ? Kind.VOTES : Kind.FAULTY;
+                    case UNHEALTHY, LAGGING ->
+                        member.up()
+                                        && (state.soleLeader(now) != null
+                                                || member.signals().isTrue(Signal.HEARS_LEADER))
+                                ? Kind.VOTES
+                                : Kind.FAULTY;
                     case STARTING, STALLED -> Kind.FAULTY;
                     case DOWN -> isGone(state, member, quorum, now) ? Kind.ABSENT : Kind.UNKNOWN;
                     case CUT_OFF -> state.service(now).serves() ? Kind.ABSENT : Kind.WAITS;

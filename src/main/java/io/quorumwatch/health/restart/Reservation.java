@@ -1,8 +1,10 @@
 package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.config.Pod;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Serving;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param holder a name that the caller chose
  * @param processStart the member's start time when the reservation was made, in seconds by its own clock; null if it exports none
+ * @param approval null unless the Kubernetes guard made it; agents up to 0.3.0 neither set nor forward it
  */
 public record Reservation(
         String cluster,
@@ -22,10 +25,35 @@ public record Reservation(
         String holder,
         Instant from,
         Instant until,
-        @Nullable Double processStart) {
+        @Nullable Double processStart,
+        @Nullable PodApproval approval) {
+
+    /**
+     * The guard's permission to remove one pod. Something else may still refuse the removal.
+     *
+     * @param eviction whether disruption budgets apply to it, unlike to a deletion
+     * @param permanent whether the pod will not be replaced
+     */
+    public record PodApproval(String podUid, boolean eviction, boolean permanent) {
+
+        /** Whether this is the approved pod, and its deletion has not begun. */
+        public boolean isUnusedBy(@Nullable Pod pod) {
+            return pod != null && podUid.equals(pod.uid()) && !pod.terminating();
+        }
+
+        /** Whether this pod of the same name has taken the place of the approved one. */
+        public boolean isReplacedBy(Pod pod) {
+            return pod.uid() != null && !podUid.equals(pod.uid());
+        }
+    }
 
     /** A process's start time is computed from the host's boot time, which can shift by a second. */
     private static final double START_TIME_JITTER_SECONDS = 1.5;
+
+    public Reservation(
+            String cluster, String member, String holder, Instant from, Instant until, @Nullable Double processStart) {
+        this(cluster, member, holder, from, until, processStart, null);
+    }
 
     /** A reservation of a member as it runs in this state. */
     public static Reservation of(ClusterState state, String member, String holder, Instant from, Instant until) {
@@ -46,7 +74,7 @@ public record Reservation(
         if (observed == null) {
             return hasSuccessor(state, now);
         }
-        if (!state.serving(member, now).serves()) {
+        if (!isBack(state.serving(member, now))) {
             return false;
         }
         // The start time also shows a restart that happened before this agent watched the cluster.
@@ -54,6 +82,11 @@ public record Reservation(
         return processStart != null
                 ? observed.signals().get(Signal.START_TIME) > processStart + START_TIME_JITTER_SECONDS
                 : seenStarting != null && seenStarting.isAfter(from);
+    }
+
+    /** A learner never serves clients. */
+    private static boolean isBack(Serving serving) {
+        return serving.serves() || serving.reason() == Serving.Reason.LEARNER;
     }
 
     /** Says why it blocks another restart. */
@@ -72,9 +105,7 @@ public record Reservation(
                 .filter(each -> Objects.requireNonNullElse(each.connectivity().firstScrapeAt(), Instant.MAX)
                         .isAfter(from))
                 .toList();
-        if (added.isEmpty()
-                || !added.stream()
-                        .allMatch(each -> state.serving(each.name(), now).serves())) {
+        if (added.isEmpty() || !added.stream().allMatch(each -> isBack(state.serving(each.name(), now)))) {
             return false;
         }
         if (added.size() < state.members().size()) {

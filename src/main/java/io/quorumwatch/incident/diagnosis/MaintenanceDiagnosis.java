@@ -22,8 +22,9 @@ final class MaintenanceDiagnosis implements Diagnosis {
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
-        List<Maintenance> begun =
-                file.maintenance().stream().filter(work -> work.hasBegun(now)).toList();
+        List<Maintenance> begun = file.maintenance().stream()
+                .filter(work -> work.hasBegun(now) && !PlannedWork.hasGoneWrong(file, work, now))
+                .toList();
         if (begun.isEmpty()) {
             return List.of();
         }

@@ -10,6 +10,7 @@ import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.Link;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +31,47 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay) {
                 file,
                 file.maintenance().stream()
                         .filter(work -> work.hasBegun(now) && !work.isOver(now))
+                        .filter(work -> !hasGoneWrong(file, work, now))
                         .toList());
+    }
+
+    /** Whether the member of a reserved restart keeps crashing, or another voter has since gone down outside any window. */
+    static boolean hasGoneWrong(CaseFile file, Maintenance work, Instant now) {
+        Instant from = work.from();
+        if (!work.restart() || from == null) {
+            return false;
+        }
+        for (MemberCase member : file.members()) {
+            String name = member.name();
+            if (work.members().contains(name)) {
+                if (file.stands(Condition.CRASH_LOOP, name) && member.starts().after(from) > 1) {
+                    return true;
+                }
+            } else if (member.inCommittee()
+                    && member.gone()
+                    && member.breaks().after(from) > 0
+                    && file.stands(Condition.MEMBER_DOWN, name)
+                    && !hasWindow(file, name, now)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasWindow(CaseFile file, String member, Instant now) {
+        return file.maintenance().stream()
+                .filter(work -> work.hasBegun(now) && !work.isOver(now))
+                .anyMatch(work -> work.members().isEmpty() || work.members().contains(member));
+    }
+
+    /** A cluster whose StatefulSet wants no pods is about to page. Warnings about each member that stops would add nothing. */
+    private boolean precedesShutdownPage(Verdict verdict) {
+        return !verdict.severity().pages()
+                && canInclude(file, verdict.condition())
+                && !file.members().isEmpty()
+                && file.members().stream()
+                        .map(member -> member.member().pod())
+                        .allMatch(pod -> pod != null && pod.shutdown() != null);
     }
 
     /**
@@ -38,6 +79,9 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay) {
      * to look or has just seen that all is well: then what was so before is so still.
      */
     public Truth includes(Verdict verdict) {
+        if (precedesShutdownPage(verdict)) {
+            return Truth.TRUE;
+        }
         Truth included = Truth.FALSE;
         for (Maintenance work : underWay) {
             Truth part = includes(work, verdict);
@@ -74,7 +118,7 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay) {
         return (file.plan().availability(verdict.condition()) != Availability.AFFECTED
                         && !Condition.WATCHER_BLIND.isOf(verdict))
                 || (ofAnother
-                        && (String.valueOf(verdict.subject()).contains("->")
+                        && (Link.parse(verdict.subject()) != null
                                 || Stream.of(
                                                 Condition.MEMBER_LAGGING,
                                                 Condition.CATCH_UP_STUCK,
@@ -97,12 +141,8 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay) {
     }
 
     private static boolean names(String subject, Set<String> members) {
-        for (String part : subject.split("->", 2)) {
-            if (members.contains(part)) {
-                return true;
-            }
-        }
-        return false;
+        Link link = Link.parse(subject);
+        return link == null ? members.contains(subject) : link.ends().stream().anyMatch(members::contains);
     }
 
     /** Whether all that the judge finds missing is these members, or bonds to them. */

@@ -231,4 +231,29 @@ class PlannedWorkTest {
         committee.refuses("aggregator").passes(5);
         assertThat(told()).containsExactly("round-stall");
     }
+
+    @Test
+    void aCrashLoopEndsTheSilenceOfAReservedRestart() {
+        committee.declares(new Maintenance(
+                Set.of(), Set.of("m2"), committee.now(), committee.now().plusSeconds(600), false, null, true));
+        stopsM2();
+        assertThat(told()).isEmpty();
+
+        for (int start = 0; start < 3; start++) {
+            committee.restarts("m2").passes(5).refuses("m2").passes(20);
+        }
+        committee.firesFor("m2", "crash-loop");
+
+        assertThat(told()).contains("crash-loop", "member-down");
+        committee.ranking().doesNotName(PLANNED_WORK);
+    }
+
+    @Test
+    void aReservedRestartStaysPlannedWhileDiscoveryHasDroppedItsMember() {
+        committee.declares(new Maintenance(
+                Set.of(), Set.of("m4"), committee.now(), committee.now().plusSeconds(600), false, null, true));
+        committee.fires("quorum-margin", null, Severity.WARNING, Map.of());
+
+        assertThat(told()).isEmpty();
+    }
 }

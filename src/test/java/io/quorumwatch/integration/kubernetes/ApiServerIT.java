@@ -133,12 +133,15 @@ class ApiServerIT {
         Eventually.passes(
                 "the guard approves",
                 Waiting.LIMIT,
-                () -> assertThat(pods.callGuard(GuardedPods.TOKEN, review("etcd-1"))
+                () -> assertThat(pods.callGuard(GuardedPods.TOKEN, review("etcd-0"))
                                 .text())
                         .contains("\"allowed\":true"));
-        assertThat(pods.advice("etcd-0").at("/reservation/member").asText()).isEqualTo("etcd-1");
-
-        awaitAdvice(pods, "tolerated");
+        assertThat(pods.advice("etcd-1").at("/reservation/member").asText()).isEqualTo("etcd-0");
+        Eventually.passes(
+                "the reservation has ended",
+                Waiting.LIMIT,
+                () -> assertThat(pods.advice("etcd-1").path("reason").asText()).isEqualTo("tolerated"));
+        assertThat(pods.callGuard(GuardedPods.TOKEN, review("etcd-0")).text()).contains("(approval-unused)");
     }
 
     /** The admitted member then restarts, which ends its reservation. Its pod object stays, terminating. */

@@ -11,6 +11,7 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.generate.AlertRules;
 import io.quorumwatch.generate.Scope;
+import io.quorumwatch.kubernetes.Coverage;
 import io.quorumwatch.testing.process.Programs;
 import java.io.IOException;
 import java.io.InputStream;
@@ -144,6 +145,26 @@ class HelmChartIT {
                 .containsAll(Stream.of(pods.selector().split(","))
                         .map(term -> term.replace("=", " In [\"") + "\"]")
                         .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app=etcd", "'a==1, b in (x, y),!c'", "{z.io/Name: A_b, day: 20260101, a: true}"})
+    void theWebhooksPathNamesWhatItCoversUnlessTheImageIsTooOld(String selector) throws Exception {
+        String values = "--values=" + tools.files().write("coverage.yaml", """
+                config: {clusters: [{name: kv, profile: etcd, discover: {kubernetes: {namespace: a, selector: %s, port: 1}}}]}
+                guard: {enabled: true, token: %s}
+                """.formatted(selector, GuardedPods.TOKEN));
+        String manifests = tools.template("single", values);
+        String path = "/admit/" + GuardedPods.TOKEN;
+
+        assertThat(KubeTools.find(manifests, "ValidatingWebhookConfiguration").findValuesAsText("path"))
+                .containsOnly(path + "/"
+                        + Coverage.key(load(manifests).guard().clusters().get("kv")));
+        assertThat(KubeTools.find(
+                                tools.template("single", values, "--set=image.tag=0.3.0"),
+                                "ValidatingWebhookConfiguration")
+                        .findValuesAsText("path"))
+                .containsOnly(path);
     }
 
     @Test

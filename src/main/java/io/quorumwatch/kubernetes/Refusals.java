@@ -1,0 +1,94 @@
+package io.quorumwatch.kubernetes;
+
+import io.quorumwatch.client.PodObject;
+import io.quorumwatch.config.Pod;
+import io.quorumwatch.health.restart.Reservation;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Completes a refusal with what Kubernetes shows of its cause, and with what ends it. Pure.
+ *
+ * @param recent the cluster's held and recently expired reservations
+ * @param workload that of the refused pod
+ */
+record Refusals(String cluster, String namespace, PodView pods, List<Reservation> recent, Workload workload) {
+
+    static Decision unusedApproval(Instant nextTurn, boolean eviction, String namespace) {
+        String suspect = eviction
+                ? "a disruption budget (kubectl get pdb -n " + namespace + ") or another webhook"
+                : "another webhook";
+        return Decision.refuse(
+                "approval-unused",
+                "It was approved but not removed, so check for " + suspect
+                        + " that refuses it. Other pods may go first until " + Decision.time(nextTurn) + ".");
+    }
+
+    Decision explain(Decision refusal, @Nullable Reservation held, Optional<Situation.Member> broken) {
+        Decision cause = held != null && refusal.reason().equals(GuardRules.RESERVED) ? reserved(held) : refusal;
+        List<String> sentences = new ArrayList<>(cause.messages());
+        broken.flatMap(member -> pods.pod(member.name()).flatMap(pod -> repair(member, pod)))
+                .ifPresent(sentences::add);
+        if (workload.scaledAway()) {
+            sentences.add("To scale down, first remove each member from the cluster.");
+        }
+        return Decision.refuse(cause.reason(), String.join(" ", sentences));
+    }
+
+    private Decision reserved(Reservation held) {
+        String member = held.member();
+        if (Turns.isUnused(held, pods)) {
+            return Decision.refuse(
+                    GuardRules.RESERVED,
+                    held.describe() + " If its pod is not removed, that ends at " + Decision.time(Turns.end(held))
+                            + ".");
+        }
+        if (held.approval() != null && held.approval().permanent()) {
+            return Decision.refuse(GuardRules.RESERVED, member + " is being scaled away. Retry when its pod is gone.");
+        }
+        return pods.pod(member)
+                .filter(pod -> isReplacement(pod) && cannotRun(pod.status()))
+                .map(pod -> Decision.refuse(
+                        "replacement-failed",
+                        "The new pod of " + member + " does not run ("
+                                + pod.status().detail() + "). Retry when it serves."))
+                .orElseGet(() -> GuardRules.reservedBy(held));
+    }
+
+    /** Advises a deletion only if it can change something. */
+    private Optional<String> repair(Situation.Member member, PodObject pod) {
+        Pod status = pod.status();
+        String target = "-n " + namespace + " " + pod.name();
+        boolean retried =
+                isReplacement(pod) || status.state() == Pod.State.PENDING || (cannotRun(status) && pod.hasRestarted());
+        if (!retried || pod.hasEnded() || workload.hasNewRevisionFor(pod)) {
+            return Optional.of(
+                    pod.name() + " does not serve. Repair it, or delete it first: kubectl delete pod " + target + ".");
+        }
+        if (!cannotRun(status) && !member.isLasting()) {
+            return Optional.empty();
+        }
+        String command = switch (status.state()) {
+            case PENDING, STARTING -> "kubectl describe pod ";
+            default -> "kubectl logs ";
+        };
+        return Optional.of(pod.name() + " needs a repair, not another restart: see " + command + target
+                + " and quorumwatch explain " + cluster + ".");
+    }
+
+    /** Whether it follows an approved removal whose reservation was never fulfilled. */
+    private boolean isReplacement(PodObject pod) {
+        return recent.stream()
+                .anyMatch(each -> each.member().equals(pod.name())
+                        && each.approval() != null
+                        && each.approval().isReplacedBy(pod.status())
+                        && each.until().isAfter(Turns.end(each)));
+    }
+
+    private static boolean cannotRun(Pod pod) {
+        return !pod.terminating() && (pod.state() == Pod.State.EXITED || pod.state() == Pod.State.PENDING);
+    }
+}

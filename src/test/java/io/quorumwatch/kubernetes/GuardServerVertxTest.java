@@ -1,0 +1,174 @@
+package io.quorumwatch.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.Agents;
+import io.quorumwatch.config.GuardConfig;
+import io.quorumwatch.metrics.GuardCollector;
+import io.quorumwatch.testing.ManualBlocks;
+import io.quorumwatch.testing.Pods;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.testing.process.FreePorts;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
+import io.vertx.junit5.VertxExtension;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Calls the webhook over TLS as an API server would, and serves a {@link SimulatedCluster}'s objects to it. */
+@ExtendWith(VertxExtension.class)
+class GuardServerVertxTest {
+
+    private static final String TOKEN = "0123456789abcdefghij";
+
+    private final int port = FreePorts.takeStable(1).get(0);
+    private final List<String> bypasses = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private SimulatedCluster cluster;
+    private GuardServer server;
+    private HttpClientAgent client;
+    private String path;
+    private volatile boolean apiHangs;
+
+    @BeforeEach
+    void start(Vertx vertx) throws Exception {
+        cluster = new SimulatedCluster(vertx, directory, 3, 0);
+        HttpServer api = Waiting.await(vertx.createHttpServer()
+                .requestHandler(request -> {
+                    if (request.getParam("watch") == null && !apiHangs) {
+                        Future<JsonNode> object = request.path().endsWith("/pods")
+                                ? cluster.kubernetes.pods()
+                                : cluster.kubernetes.find(request.path());
+                        var unused = request.response().end(object.result().toString());
+                    }
+                })
+                .listen(0, "127.0.0.1"));
+        Files.writeString(directory.resolve("token"), TOKEN);
+        Files.writeString(directory.resolve("kubeconfig"), """
+                {current-context: a, contexts: [{name: a, context: {cluster: a}}], clusters: [{name: a, cluster: {server: "http://127.0.0.1:%d"}}]}
+                """.formatted(api.actualPort()));
+        server = new GuardServer(
+                config("other", "enforce"), owner -> cluster, new GuardCollector(), bypasses::add, cluster.clock);
+        Waiting.await(vertx.deployVerticle(server));
+        client = vertx.createHttpClient(
+                new HttpClientOptions().setSsl(true).setTrustAll(true).setVerifyHost(false));
+        path = TOKEN + "/elsewhere.0123/"
+                + Coverage.key(config("storage", "enforce").clusters().get("kv"));
+    }
+
+    private GuardConfig config(String namespace, String mode) throws Exception {
+        return Agents.loadConfig(Files.writeString(directory.resolve("guard.yaml"), """
+                agent: {journal-directory: journal}
+                guard: {listen: "127.0.0.1:%d", cert-file: "%2$s/agent.pem", key-file: "%2$s/agent.key", token-file: token, mode: %3$s}
+                clusters: [{name: kv, profile: etcd, discover: {kubernetes: {namespace: %4$s, selector: app=etcd, port: 2379, kubeconfig: kubeconfig}}}]
+                """.formatted(
+                                port, Path.of("src/test/resources/tls").toAbsolutePath(), mode, namespace)))
+                .guard();
+    }
+
+    private void load(String mode) throws Exception {
+        Waiting.await(server.reload(config("storage", mode)));
+        Eventually.passes(
+                "the pods are listed",
+                Waiting.LIMIT,
+                () -> assertThat(evict(path, "web")).contains("\"allowed\":true,\"warnings\":[]"));
+    }
+
+    private String post(String target, String fields) throws Exception {
+        String review = Pods.yaml("request: {uid: a, resource: {resource: pods}, namespace: storage, " + fields + "}")
+                .toString();
+        return Waiting.await(client.request(HttpMethod.POST, port, "127.0.0.1", "/admit/" + target)
+                        .compose(request -> request.send(review).compose(response -> response.body())))
+                .toString();
+    }
+
+    private String evict(String target, String pod) throws Exception {
+        return post(target, "operation: CREATE, subResource: eviction, name: " + pod);
+    }
+
+    private String delete(int pod) throws Exception {
+        return post(path, "operation: DELETE, oldObject: " + cluster.kubernetes.pod(pod));
+    }
+
+    @Test
+    void aCoveredPodIsRefusedUntilItsClusterIsLoaded() throws Exception {
+        assertThat(evict(path, "etcd-0")).contains("\"code\":429", "(not-loaded)");
+        assertThat(delete(0)).contains("\"code\":429", "(not-loaded)");
+
+        load("enforce");
+        assertThat(delete(0)).contains("\"allowed\":true");
+        assertThat(delete(1)).contains("\"code\":429", "(reserved)");
+        assertThat(evict(path + "/storage.0123", "second-0")).contains("(not-loaded)");
+    }
+
+    @Test
+    void theOverrideWorksBeforeTheClusterIsLoaded() throws Exception {
+        cluster.kubernetes.patch(0, "/metadata/annotations", "{quorumwatch.io/allow-deletion: 'true'}");
+
+        assertThat(delete(0)).contains("\"allowed\":true");
+    }
+
+    @Test
+    void aPathWithoutCoverageAllowsUnknownPods() throws Exception {
+        assertThat(evict(TOKEN, "web")).contains("\"allowed\":true");
+    }
+
+    @Test
+    void warnModeReturnsARefusalAsAWarning() throws Exception {
+        load("warn");
+
+        assertThat(delete(0)).contains("\"warnings\":[]");
+        assertThat(delete(1)).contains("\"allowed\":true", "Removing etcd-1 is not safe");
+    }
+
+    @Test
+    void aReviewThatTimesOutIsRefused() throws Exception {
+        load("enforce");
+        apiHangs = true;
+
+        assertThat(evict(path + "?timeout=100ms", "etcd-0")).contains("\"code\":429", "the review timed out");
+    }
+
+    @Test
+    void aWrongTokenIsReportedAndReservesNothing() throws Exception {
+        load("enforce");
+
+        assertThat(evict("outdated", "etcd-0")).contains("guard.token-file");
+        assertThat(bypasses).containsExactly("the webhook was called with a wrong token");
+        assertThat(cluster.reservations().recent("kv")).isEmpty();
+    }
+
+    /** The prefix is that of kubectl and the API server, which the Kubernetes lab checks. */
+    @Test
+    void theManualShowsARefusal() throws Exception {
+        cluster.kubernetes.revision = SimulatedKubernetes.Revision.CRASHES;
+        cluster.evict(2);
+        cluster.pass(30);
+        load("enforce");
+
+        ManualBlocks.assertCurrentCode(
+                "kubernetes-guard.md",
+                "refusal",
+                "text",
+                "Error from server (TooManyRequests): admission webhook \"delete-0.guard.quorumwatch.io\" denied the request:\n"
+                        + Pods.yaml(delete(0))
+                                .at("/response/status/message")
+                                .asText()
+                                .replace(". ", ".\n"));
+    }
+}

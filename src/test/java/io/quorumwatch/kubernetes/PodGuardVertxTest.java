@@ -1,0 +1,208 @@
+package io.quorumwatch.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.kubernetes.SimulatedKubernetes.Revision;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@ExtendWith(VertxExtension.class)
+class PodGuardVertxTest {
+
+    private static final String COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector";
+
+    private SimulatedCluster cluster;
+
+    @BeforeEach
+    void start(Vertx vertx, @TempDir Path directory) throws Exception {
+        cluster = new SimulatedCluster(vertx, directory, 3, 0);
+    }
+
+    private void drain(int pod, int seconds) throws Exception {
+        for (int passed = 0; passed < seconds; passed += 5) {
+            cluster.evict(pod);
+            cluster.pass(5);
+        }
+    }
+
+    private void replaceWith(Revision revision) throws Exception {
+        cluster.kubernetes.revision = revision;
+        assertThat(cluster.evict(2).allowed()).isTrue();
+        cluster.pass(16);
+        assertThat(cluster.unsilenced()).isEmpty();
+    }
+
+    private String refusal(int pod) throws Exception {
+        Decision decision = cluster.dryRun(pod);
+        assertThat(decision.allowed()).isFalse();
+        return decision.reason() + ": " + decision.messages().get(0);
+    }
+
+    @Test
+    void retriesDoNotExtendATurnAndEachRefusalSaysWhenItEnds() throws Exception {
+        cluster.budget.add(0);
+        drain(0, 15);
+        assertThat(refusal(1)).startsWith("reserved").contains("ends at 2026-01-01T00:00:35Z");
+
+        drain(0, 5);
+        assertThat(cluster.dryRun(1).allowed()).isTrue();
+        assertThat(cluster.evict(0).messages().get(0))
+                .contains("kubectl get pdb -n storage", "until 2026-01-01T00:01:05Z");
+
+        cluster.pass(29);
+        assertThat(cluster.evict(0).reason()).isEqualTo("approval-unused");
+        cluster.pass(1);
+        assertThat(cluster.evict(0).allowed()).isTrue();
+    }
+
+    @Test
+    void anUnusedApprovalEndsAlthoughItsGuardWasReplaced() throws Exception {
+        cluster.budget.add(0);
+        drain(0, 5);
+        cluster.reload();
+        cluster.pass(15);
+
+        assertThat(cluster.dryRun(1).allowed()).isTrue();
+    }
+
+    @Test
+    void aPodThatABudgetHoldsCanStillBeDeleted() throws Exception {
+        cluster.budget.add(0);
+        drain(0, 15);
+
+        assertThat(cluster.delete(0, "alice").allowed()).isTrue();
+        cluster.pass(10);
+        assertThat(refusal(1)).startsWith("reserved");
+    }
+
+    @Test
+    void aCrashUnderAnUnusedApprovalIsNotSilenced() throws Exception {
+        cluster.budget.add(0);
+        drain(0, 5);
+        cluster.etcd.server(0).stop();
+        cluster.pass(12);
+
+        assertThat(cluster.silences()).isEmpty();
+        assertThat(cluster.unsilenced()).isNotEmpty();
+    }
+
+    @Test
+    void anOverriddenPodThatABudgetHoldsIsNotReliedOn() throws Exception {
+        cluster.budget.add(0);
+        cluster.kubernetes.patch(0, "/metadata/annotations", "{quorumwatch.io/allow-deletion: 'true'}");
+        cluster.pass(1);
+        drain(0, 40);
+
+        assertThat(refusal(1)).startsWith("majority-at-risk");
+    }
+
+    @Test
+    void aReplacementThatIsStartingNeedsNoRepair() throws Exception {
+        replaceWith(Revision.SOUND);
+
+        assertThat(refusal(1)).startsWith("reserved").doesNotContain("kubectl");
+    }
+
+    @Test
+    void aCrashingReplacementEndsTheSilenceForGoodAndIsTheReasonForRefusals() throws Exception {
+        replaceWith(Revision.CRASHES);
+        cluster.pass(2);
+        assertThat(cluster.unsilenced()).isNotEmpty();
+        assertThat(refusal(1))
+                .startsWith("replacement-failed")
+                .contains("exit code 1, CrashLoopBackOff", "kubectl logs -n storage etcd-2")
+                .doesNotContain("delete");
+
+        assertThat(cluster.delete(2, "alice").allowed()).isTrue();
+        cluster.pass(5);
+        assertThat(cluster.silences()).isEmpty();
+    }
+
+    @Test
+    void deletingAReplacementIsAdvisedOnlyAfterItsTemplateHasChanged() throws Exception {
+        replaceWith(Revision.NEVER_JOINS);
+        cluster.pass(90);
+        assertThat(refusal(1)).contains("needs a repair").doesNotContain("delete");
+
+        cluster.kubernetes.revision = Revision.SOUND;
+        assertThat(refusal(1)).contains("kubectl delete pod -n storage etcd-2");
+    }
+
+    @Test
+    void aReplacementMayBeUnschedulableForAMinute() throws Exception {
+        replaceWith(Revision.UNSCHEDULABLE);
+        cluster.pass(59);
+        assertThat(cluster.unsilenced()).isEmpty();
+
+        cluster.pass(8);
+        assertThat(cluster.unsilenced())
+                .last()
+                .extracting(each -> each.firstCause().cause())
+                .isEqualTo("pod-pending");
+    }
+
+    @Test
+    void anotherMembersFailureEndsTheSilence() throws Exception {
+        replaceWith(Revision.UNSCHEDULABLE);
+        cluster.etcd.server(1).stop();
+        cluster.pass(15);
+
+        assertThat(cluster.unsilenced())
+                .last()
+                .satisfies(incident -> assertThat(incident.conditions())
+                        .filteredOn(IncidentCondition::unplanned)
+                        .map(IncidentCondition::subject)
+                        .contains("etcd-1", "etcd-2"));
+    }
+
+    @Test
+    void aVoterThatIsScaledAwayWithoutItsRemovalIsNotifiedAndHoldsNoReservation() throws Exception {
+        cluster.kubernetes.replicas.put("etcd", 2);
+        assertThat(cluster.delete(2, "controller").allowed()).isTrue();
+        cluster.pass(15);
+
+        assertThat(refusal(1)).startsWith("majority-at-risk");
+        assertThat(cluster.unsilenced()).isNotEmpty();
+    }
+
+    @Test
+    void withOneStatefulSetForEachMemberOnlyDeletingAllEndsTheCluster() throws Exception {
+        cluster.kubernetes.moveToOwnStatefulSet(1, "second");
+        cluster.kubernetes.moveToOwnStatefulSet(2, "third");
+        cluster.kubernetes.replicas.keySet().retainAll(Set.of("etcd"));
+        cluster.pass(1);
+
+        assertThat(cluster.delete(2, COLLECTOR).reason()).isEqualTo("tolerated");
+        cluster.pass(15);
+        assertThat(cluster.delete(1, COLLECTOR).reason()).isEqualTo("majority-at-risk");
+
+        cluster.kubernetes.replicas.clear();
+        assertThat(cluster.delete(1, COLLECTOR).reason()).isEqualTo("workload-ending");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, statefulset-scaled-to-zero", ", statefulset-deleted"})
+    void aShutdownPagesWithItsCauseAndWithoutEarlierWarnings(Integer replicas, String cause) throws Exception {
+        cluster.kubernetes.replicas.compute("etcd", (name, before) -> replicas);
+        for (int pod = 2; pod >= 0; pod--) {
+            assertThat(cluster.delete(pod, "controller").reason()).isEqualTo("workload-ending");
+            cluster.pass(15);
+        }
+        cluster.pass(60);
+
+        assertThat(cluster.unsilenced()).isNotEmpty().allSatisfy(incident -> {
+            assertThat(incident.severity().pages()).isTrue();
+            assertThat(incident.causes()).map(RankedCause::cause).containsExactly(cause);
+        });
+    }
+}

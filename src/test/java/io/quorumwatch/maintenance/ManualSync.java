@@ -1,0 +1,19 @@
+package io.quorumwatch.maintenance;
+
+import io.quorumwatch.state.Approval;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** Runs the periodic work of reservations for a test in virtual time. */
+public final class ManualSync {
+
+    private ManualSync() {}
+
+    public static Future<?> run(Reservations reservations) {
+        return reservations.sync();
+    }
+
+    public static List<Approval> approvals(Reservations reservations) {
+        return reservations.approvals();
+    }
+}
