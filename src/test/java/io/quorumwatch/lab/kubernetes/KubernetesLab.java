@@ -29,6 +29,9 @@ public final class KubernetesLab {
     private static final List<Group> GROUPS = List.of(
             new Group("nodes", NodeScenarios.ALL),
             new Group("revisions", RevisionScenarios.ALL),
+            new Group("patroni", PatroniScenarios.ALL),
+            new Group("installs", InstallScenarios.ALL),
+            new Group("scaling", ScalingScenarios.ALL),
             new Group("systems", SystemScenarios.ALL),
             new Group("agents", AgentScenarios.ALL),
             new Group("storage", MemberScenarios.ALL),

@@ -1,6 +1,5 @@
 package io.quorumwatch.lab.kubernetes;
 
-import static io.quorumwatch.lab.kubernetes.Node.PATIENCE;
 import static io.quorumwatch.lab.kubernetes.Node.STATE;
 import static io.quorumwatch.lab.kubernetes.Scenario.require;
 import static io.quorumwatch.lab.kubernetes.Site.await;
@@ -125,25 +124,7 @@ final class MemberScenarios {
     private static String memberRemoved(Site site) {
         site.begin(site.etcd(), "");
         site.discard();
-        String url = "https://" + site.address("etcd-0") + ":2379/v3/cluster/member/";
-        String id = site.node
-                .send("POST", url + "list", "{}", PATIENCE)
-                .join()
-                .body()
-                .path("members")
-                .valueStream()
-                .filter(member -> member.path("name").asText().equals("etcd-2"))
-                .findFirst()
-                .orElseThrow()
-                .path("ID")
-                .toString();
-        await(
-                "etcd-2 is removed",
-                () -> site.node
-                                .send("POST", url + "remove", "{\"ID\": " + id + "}", PATIENCE)
-                                .join()
-                                .status()
-                        == 200);
+        ScalingScenarios.removeMember(site, "etcd-2");
         long began = Time.now();
         site.kubectl("scale statefulset/etcd --replicas 2");
         Time.require(

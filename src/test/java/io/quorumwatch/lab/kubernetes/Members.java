@@ -67,6 +67,13 @@ record Members(String example, String cluster, String namespace, String name, St
         return with(CONTAINERS, CONTAINERS + "        - " + container + "\n");
     }
 
+    /** It does not change the number of replicas. */
+    Members withFiveVoters() {
+        return with(
+                "--initial-cluster=",
+                "--initial-cluster=etcd-3=http://etcd-3.$(DOMAIN):2380,etcd-4=http://etcd-4.$(DOMAIN):2380,");
+    }
+
     /** With etcd that is ready whenever it runs, only the guard can hold a rollout. */
     Members alwaysReady() {
         return with("/readyz", "/livez");

@@ -138,8 +138,7 @@ final class NodeScenarios {
     }
 
     private static String deadNodeTwoOfFive(Site site) {
-        String more = "etcd-3=http://etcd-3.$(DOMAIN):2380,etcd-4=http://etcd-4.$(DOMAIN):2380,";
-        begin(site, movable(site).with("--initial-cluster=", "--initial-cluster=" + more), 5, 2, "");
+        begin(site, movable(site).withFiveVoters(), 5, 2, "");
         try (Undo power = powerFailure(site)) {
             site.refusedEvictions(Duration.ofSeconds(15), "etcd-0", "etcd-1", "etcd-2");
             run("kubectl taint node second %s", OUT_OF_SERVICE);

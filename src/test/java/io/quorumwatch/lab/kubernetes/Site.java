@@ -11,6 +11,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +27,7 @@ import java.util.function.BooleanSupplier;
 /** One watched cluster and one release of the chart, in namespaces of their own. A scenario reuses what the last one left, if it fits. */
 final class Site implements AutoCloseable {
 
-    /** The options of the manual's first command. */
+    /** The options that the manual recommends. */
     static final String FLEET = "--set guard.failurePolicy=Fail,fleet.enabled=true";
 
     /** Replacing a leader takes an election, on a busy node. Scenarios also check which pods were removed. */
@@ -290,6 +294,36 @@ final class Site implements AutoCloseable {
         return observer.notifications.stream().anyMatch(each -> each.toString().contains(text));
     }
 
+    /** Returns how many seconds pass until a notification contains the text. */
+    @CanIgnoreReturnValue
+    long awaitNotification(String text) {
+        long began = Time.now();
+        Time.require("a notification has " + text, Duration.ofMinutes(3), () -> notified(text));
+        return (Time.now() - began) / 1000;
+    }
+
+    /** The severity or resolution and the first cause of each notification. */
+    List<String> messages() {
+        return observer.notifications.stream()
+                .map(each -> (each.hasNonNull("resolution")
+                                ? "resolved"
+                                : each.path("severity").asText()) + " "
+                        + each.at("/causes/0/cause").asText())
+                .toList();
+    }
+
+    String pagedOnce(String cause) {
+        long seconds = awaitNotification(cause);
+        Time.sleep(Duration.ofSeconds(35));
+        require(messages().equals(List.of("page " + cause)), "notified: " + messages());
+        return "one page after " + seconds + " s";
+    }
+
+    /** What kubectl prints for a deletion that is only tried. */
+    String dryRun(String pod) {
+        return kubectl("delete pod " + pod + " --dry-run=server 2>&1 || true").strip();
+    }
+
     String quiet() {
         await(
                 "the reservation has ended",
@@ -317,6 +351,13 @@ final class Site implements AutoCloseable {
     }
 
     void saveLogs(String scenario) {
+        try {
+            Files.write(
+                    Path.of(STATE, "log", "scenario-" + scenario + ".jsonl"),
+                    observer.notifications.stream().map(JsonNode::toString).toList());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         run(
                 "exec >%s/log/scenario-%s.log 2>&1; kubectl get pods -n %s -o wide || true;"
                         + " kubectl logs -n %s -l app.kubernetes.io/name=quorumwatch --prefix --tail -1 || true",

@@ -1,9 +1,7 @@
 package io.quorumwatch.lab.kubernetes;
 
-import static io.quorumwatch.lab.kubernetes.Node.PATIENCE;
 import static io.quorumwatch.lab.kubernetes.Scenario.require;
 import static io.quorumwatch.lab.kubernetes.Site.await;
-import static io.quorumwatch.lab.testbed.Commands.output;
 import static io.quorumwatch.lab.testbed.Commands.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,17 +9,13 @@ import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
-/** The chart's examples for systems other than etcd. */
+/** The chart's examples for Vault and ZooKeeper. */
 final class SystemScenarios {
 
     static final List<Scenario> ALL = List.of(
-            new Scenario("patroni-rollout", SystemScenarios::patroniRollout),
-            new Scenario("patroni-dcs-full", SystemScenarios::patroniDcsFull),
             new Scenario("vault-rollout", SystemScenarios::vaultRollout),
             new Scenario("vault-all-sealed", SystemScenarios::vaultAllSealed),
             Scenario.heavy("zookeeper-rollout", SystemScenarios::zookeeperRollout),
@@ -31,97 +25,13 @@ final class SystemScenarios {
     private static final Members ZOOKEEPER =
             new Members("zookeeper", "coordination", "zookeeper", "zookeeper", Members.read("zookeeper"));
     private static final Members VAULT = new Members("vault", "secrets", "vault", "vault", Members.read("vault"));
-    private static final Members PATRONI =
-            new Members("patroni", "orders", "databases", "orders", Members.read("patroni"));
-
     /** With this policy, only the guard's own decisions let pods go. ZooKeeper exports no start time, so a scrape must see each restart. */
     private static final String FAIL = "--set 'guard.failurePolicy=Fail,config.clusters[0].poll-every=1s'";
 
-    private static final String WITH_DCS =
-            "--set 'guard.clusters={orders},config.clusters[0].parameters.dcs=dcs' --set-json"
-                    + " 'config.clusters[1]={\"name\": \"dcs\", \"profile\": \"etcd\", \"poll-every\": \"3s\", \"discover\": {\"kubernetes\":"
-                    + " {\"namespace\": \"databases\", \"selector\": \"app=dcs\", \"port\": 2379}}}'";
-
     /** Vault and Patroni take seconds to hand over from a leader that stops. */
-    private static final double MAX_HANDOVER_SECONDS = 30;
+    static final double MAX_HANDOVER_SECONDS = 30;
 
     private SystemScenarios() {}
-
-    private static void beginPatroni(Site site) {
-        site.create(PATRONI);
-        site.observer.writeTo(
-                site.namespace(),
-                address -> site.node
-                        .send("GET", "http://" + address + ":8008/primary", "", Observer.TIMEOUT)
-                        .thenApply(response -> response.status() == 200));
-        site.awaitWrite();
-        site.begin(PATRONI, WITH_DCS);
-    }
-
-    /** Runs a statement on the primary. */
-    @CanIgnoreReturnValue
-    private static String sql(Site site, String statement) {
-        String hosts = site.pods().keySet().stream().map(site::address).collect(Collectors.joining(","));
-        return output(
-                        "psql 'host=%s user=postgres password=lab target_session_attrs=read-write connect_timeout=5' -qAtc '%s'",
-                        hosts, statement)
-                .strip();
-    }
-
-    private static String patroniRollout(Site site) {
-        beginPatroni(site);
-        sql(site, "create table lab as select 1 as id");
-        long seconds = site.restart();
-        String quiet = site.quiet();
-        require(
-                sql(site, "insert into lab values (2); select count(*) from lab")
-                        .equals("2"),
-                "a row was lost");
-        double pause = site.observer.pauseSeconds();
-        require(pause <= MAX_HANDOVER_SECONDS, "there was no primary for " + pause + " s");
-        return "three pods replaced in " + seconds + " s; " + quiet + "; no primary for " + pause + " s";
-    }
-
-    private static String patroniDcsFull(Site site) {
-        beginPatroni(site);
-        site.discard();
-        String primary = site.pods().keySet().stream()
-                .filter(pod -> site.node
-                                .send("GET", "http://" + site.address(pod) + ":8008/primary", "", PATIENCE)
-                                .join()
-                                .status()
-                        == 200)
-                .findFirst()
-                .orElseThrow();
-        await(
-                "the primary may go",
-                () -> site.kubectl("delete pod " + primary + " --dry-run=server || true")
-                        .contains("(server dry run)"));
-        String put =
-                "{\"key\": \"eg==\", \"value\": \"" + Base64.getEncoder().encodeToString(new byte[1_000_000]) + "\"}";
-        String url = "http://" + site.address("dcs-0") + ":2379/v3/kv/put";
-        await(
-                "the DCS is out of space",
-                () -> site.node
-                        .send("POST", url, put, PATIENCE)
-                        .join()
-                        .body()
-                        .toString()
-                        .contains("space exceeded"));
-        long began = Time.now();
-        Time.require(
-                "the advice names the DCS",
-                Duration.ofMinutes(1),
-                () -> site.advice(primary).toString().contains("The DCS dcs"));
-        long seconds = (Time.now() - began) / 1000;
-        int evictions = site.refusedEvictions(Duration.ofSeconds(15), primary);
-        await(
-                "a refusal names the DCS",
-                () -> site.evict(primary).body().toString().contains("The DCS dcs"));
-        sql(site, "create table still_primary ()");
-        return "the primary was approved before, and refused " + seconds + " s after the alarm, " + evictions
-                + " times, while it still took writes";
-    }
 
     @CanIgnoreReturnValue
     private static JsonNode vault(Site site, String address, String path, String body) {
