@@ -116,3 +116,4 @@ headlines:
   replica-not-streaming: "{subjects} {is} not streaming from the primary"
   sync-standby-missing: commits {are} waiting for a synchronous standby
   postgres-state-unknown: Patroni {cannot} query PostgreSQL on {subjects}
+  replay-stalled: "{subjects} {has} stopped replaying WAL"

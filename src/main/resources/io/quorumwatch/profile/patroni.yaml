@@ -75,6 +75,7 @@ signals:
     - &replayed {request: status, field: /xlog/replayed_location, zero-is-absent: true}
   # Not applied-index: while a transaction is open, the flushed WAL can end inside a record, which no replica can replay yet.
   replayed-position: [*replayed, {request: status, field: /xlog/location}]
+  replay-paused: [{request: status, field: /xlog/paused, missing: 0}]
   # A replica reports WAL as received before it is flushed, and replays it only afterwards.
   unstored-entries: [{request: status, query: "xlog.received_location > xlog.replayed_location", by-one-member: true}]
   write-activity: [{request: status, field: /xlog/location, only-when-leading: true, by-one-member: true}]
@@ -134,7 +135,7 @@ charts:
 
 restart-advice:
   # The settings below decide which restarts strict mode allows.
-  ignore: [failover-paused, sync-standby-missing]
+  ignore: [failover-paused, sync-standby-missing, replay-stalled]
   settings:
     can-lead: "the replicas' tags nofailover and failover_priority, their watchdog, and synchronous_mode in /config"
     confirmations-needed: synchronous_mode_strict in /config
@@ -250,6 +251,21 @@ rules:
     summary: "{member} is not streaming from its primary"
     description: The replica or standby leader reaches the DCS, which names a leader, but has no replication connection.
     blind-spot: Upgrade Patroni to 3.0.4 or later. Older versions do not report whether a replica streams.
+  replay-stalled:
+    concern: raft
+    value: {unchanged: replayed-position}
+    above: 5s
+    when: [can-lead, {value: {difference: [commit-index, replayed-position]}, above: 0}]
+    # Longer than the default max_standby_streaming_delay, after which PostgreSQL cancels the blocking queries itself.
+    for: {warning: 40s, clear-after: 5s}
+    blind-spot: none
+    summary: "{member} has stopped replaying WAL"
+    description: It may be promoted, but would accept no writes until it has replayed the WAL that it has received.
+    explains: [replay-behind]
+    remedy: >-
+      Run `SELECT pg_is_wal_replay_paused()` on {member}, and look in its pg_stat_activity for long transactions, which block replay. End
+      them, or run `SELECT pg_wal_replay_resume()`. Otherwise check its disk with `iostat -x 1 5`. If the delay is intended, give the node
+      the tag nofailover.
   replay-behind:
     concern: raft
     value: {difference: [commit-index, replayed-position]}

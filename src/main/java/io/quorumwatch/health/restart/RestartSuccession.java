@@ -1,5 +1,6 @@
 package io.quorumwatch.health.restart;
 
+import java.util.stream.Collectors;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
@@ -32,7 +33,45 @@ record RestartSuccession(
         }
         return checkCommits(remaining.stream()
                 .filter(member -> !member.signals().isFalse(Signal.CAN_LEAD))
-                .toList());
+                .toList()).or(this::checkReplay);
+    }
+
+    /** A successor is chosen by what it has received, so one that does not replay may win over one that does. */
+    private Optional<Obstacle> checkReplay() {
+        List<ObservedMember> stalled = candidates(ReplayProgress.STALLED);
+        if (!stalled.isEmpty()) {
+            List<ObservedMember> ready = candidates(ReplayProgress.READY).stream()
+                    .filter(member -> remaining.contains(member) && isProven(member, Signal.CAN_LEAD))
+                    .toList();
+            String alternative = ready.isEmpty()
+                    ? ""
+                    : " Or switch over first, and name " + ready.get(0).name() + " as the candidate.";
+            return Optional.of(new Obstacle(
+                    Reason.NO_SUCCESSOR,
+                    stalled,
+                    "Replay stands still on " + names(stalled) + ", so a takeover from {member} could hang."
+                            + " This ends when replay advances: end the queries that block it, or resume it if it is paused."
+                            + alternative));
+        }
+        List<ObservedMember> unproven = candidates(ReplayProgress.UNPROVEN);
+        return unproven.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Obstacle(
+                        Reason.NO_SUCCESSOR,
+                        unproven,
+                        "Replay has not been seen to advance on " + names(unproven) + " yet. Retry after the next scrape."));
+    }
+
+    /** A member that fails its clients or our scrapes can still be elected. */
+    private List<ObservedMember> candidates(ReplayProgress progress) {
+        return state.members().stream()
+                .filter(member -> !member.equals(target) && !member.stopped())
+                .filter(member -> !member.signals().isFalse(Signal.CAN_LEAD) && ReplayProgress.of(member) == progress)
+                .toList();
+    }
+
+    private static String names(List<ObservedMember> members) {
+        return members.stream().map(ObservedMember::name).sorted().collect(Collectors.joining(", "));
     }
 
     /** Any of the possible leaders may win, so each must be able to commit. */
