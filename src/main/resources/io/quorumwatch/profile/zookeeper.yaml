@@ -61,11 +61,11 @@ signals:
     - {metrics: [last_processed_zxid], how: derived, only-when-leading: true, by-one-member: true}
   followers: [{request: monitor, field: /synced_followers, only-when-leading: true, by-one-member: true}]
   client-port: [{request: configuration, field: /client_port}]
-  # The writes and sessions of this server's own clients.
-  write-activity: [{request: monitor, field: /cnt_updatelatency}]
+  # The writes and sessions of this server's own clients. Each second name is that of the Prometheus metrics provider.
+  write-activity: [{request: monitor, field: /cnt_updatelatency}, {request: monitor, field: /updatelatency_count}]
   rejected-connections: [{request: monitor, field: /connection_rejected}]
-  fsyncs: [{request: monitor, field: /cnt_fsynctime}]
-  fsync-milliseconds: [{request: monitor, field: /sum_fsynctime}]
+  fsyncs: [{request: monitor, field: /cnt_fsynctime}, {request: monitor, field: /fsynctime_count}]
+  fsync-milliseconds: [{request: monitor, field: /sum_fsynctime}, {request: monitor, field: /fsynctime_sum}]
   digest-mismatches: [{request: monitor, field: /digest_mismatches_count}]
   open-fds: [{request: monitor, field: /open_file_descriptor_count}]
   max-fds: [{request: monitor, field: /max_file_descriptor_count}]
@@ -116,7 +116,7 @@ rules:
     for: {warning: 25s, clear-after: 15s}
     summary: "the transaction log of {member} is slow"
     description: An fsync took more than {threshold} ms on average.
-    blind-spot: /commands/monitor has these counters only with the default metrics provider.
+    blind-spot: /commands/monitor has these counters only with the default or the Prometheus metrics provider.
   # The other servers form the quorum, so a leader whose disk hangs stays in office.
   fsync-stalled:
     value: {unchanged: fsyncs}
@@ -145,7 +145,7 @@ rules:
       Search the log of {member} for "Too many connections", which names the address. Fix that client if it leaks connections; if many
       clients share the address, raise `maxClientCnxns` in zoo.cfg. If the log says "Too many open files" instead, raise LimitNOFILE.
     explains: [client-check-failing]
-    blind-spot: /commands/monitor has this counter only with the default metrics provider.
+    blind-spot: /commands/monitor has this counter only with the default or the Prometheus metrics provider.
   file-descriptors-low:
     value: {ratio: [open-fds, max-fds]}
     above: 0.8
