@@ -12,8 +12,9 @@ requests:
   self: {path: /v1/agent/self}
   # Forwarded to the leader. Without one it blocks for 5 s.
   autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s}
-  # Summarizes the last 10 s.
-  metrics: {path: /v1/metrics, every: 10s}
+  # Summarizes the last 10 s. The leader adds seven gauges for each task group.
+  metrics: {path: /v1/metrics, every: 10s, keep: {list: /Samples, containing: .raft.}}
+  scheduler: {path: "/v1/operator/scheduler/configuration?stale", every: 10s}
   # Needs no token, so a server that has lost the cluster's tokens still responds.
   peers: {path: "/v1/status/peers?stale", every: 5s}
 
@@ -74,6 +75,7 @@ signals:
         && length("$peers") > `1`
   leaving: [{request: self, field: /member/Status, equals: [leaving, left], missing: 0}]
   autopilot-healthy: [{request: autopilot, field: /Healthy, only-when-leading: true, by-one-member: true}]
+  broker-paused: [{request: scheduler, field: /SchedulerConfig/PauseEvalBroker, only-when-leading: true, by-one-member: true}]
 
 identity: [{request: self, field: /member/Name}]
 
@@ -91,6 +93,9 @@ peers:
 
 charts:
   commits: {title: Entries committed per second, rate: commit-index}
+
+restart-advice:
+  ignore: [broker-paused]
 
 conditions:
   connections-failing: {explains: [member-not-serving, client-check-failing]}
@@ -139,6 +144,19 @@ rules:
     remedy: >-
       Run `nomad operator autopilot health` (before Nomad 1.8, `nomad operator api /v1/operator/autopilot/health`) to find the server,
       then check its CPU load, its disk and its network.
+    blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
+  broker-paused:
+    concern: leader
+    scope: leader
+    value: broker-paused
+    above: 0
+    # Operators pause it briefly to delete evaluations.
+    for: {warning: 1m, clear-after: 5s}
+    summary: the evaluation broker is paused
+    description: Nomad accepts jobs, but places no allocation and replaces none that fails.
+    remedy: >-
+      Find out whether the pause is still needed, then run `nomad operator scheduler set-config -pause-eval-broker=false`. The setting is
+      stored in Raft, so it outlasts a change of leader.
     blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
   # The term of an isolated server can rise too, but it learns of no leader.
   leaders-falling:

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.inspect;
 
+import io.quorumwatch.source.scrape.JsonListFilter;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.source.scrape.JsonRequest;
@@ -20,14 +21,22 @@ final class ResponseSource {
     /** Reads a saved body from a file, or from standard input for {@code -}. It counts as having the request's lowest accepted status. */
     static JsonResponse read(JsonRequest request, String file) {
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
-            byte[] body = in.readNBytes(JsonRequest.MAX_BODY_BYTES + 1);
+            JsonRequest.Keep keep = request.keep();
+int limit = keep == null ? JsonRequest.MAX_BODY_BYTES : JsonRequest.MAX_FILTERED_BYTES;
+byte[] body = in.readNBytes(limit + 1);
             int status = Collections.min(request.statuses());
-            return body.length > JsonRequest.MAX_BODY_BYTES
-                    ? JsonResponse.failed(status, ScrapeFailure.TOO_LARGE)
-                    : JsonResponse.of(status, ByteBuffer.wrap(body));
+            if (body.length > limit) { return JsonResponse.failed(status, ScrapeFailure.TOO_LARGE); }
+return keep == null ? JsonResponse.of(status, ByteBuffer.wrap(body)) : filter(status, body, keep);
         } catch (IOException | InvalidPathException unreadable) {
             throw CommandFailure.failed(
                     "cannot read " + file + "; expected a file with the response to request " + request.name());
         }
+    }
+
+    private static JsonResponse filter(int status, byte[] body, JsonRequest.Keep keep) {
+        JsonListFilter filter = new JsonListFilter(keep);
+        var unused = filter.accept(body, 0, body.length);
+        ScrapeFailure failure = filter.finish().failure();
+        return failure == null ? JsonResponse.of(status, filter.take()) : JsonResponse.failed(status, failure);
     }
 }

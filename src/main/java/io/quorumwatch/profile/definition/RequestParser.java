@@ -47,7 +47,7 @@ final class RequestParser {
 
     private static JsonRequest request(String name, ProfileNode node) {
         Layers.checkName(name, node);
-        node.allowOnly("path", "port", "body", "statuses", "every", "needs-credentials");
+        node.allowOnly("path", "port", "body", "statuses", "every", "needs-credentials", "keep");
         boolean needsCredentials = node.get("needs-credentials").flag();
         if (needsCredentials && !node.has("every")) {
             throw node.invalid("needs-credentials without every", "a background request, because it may be left out");
@@ -64,7 +64,17 @@ final class RequestParser {
                                 .collect(Collectors.toSet())
                         : Set.of(200),
                 node.has("every") ? age(node.get("every")) : null,
-                needsCredentials);
+                needsCredentials,
+ node.has("keep") ? keep(node.get("keep")) : null);
+    }
+
+    private static JsonRequest.Keep keep(ProfileNode node) {
+        node.allowOnly("list", "containing");
+        String list = node.get("list").text();
+        if (!list.matches("/[^/~]+")) {
+            throw node.get("list").invalid("a pointer to a top-level list, such as /Samples");
+        }
+        return new JsonRequest.Keep(list.substring(1), node.get("containing").text());
     }
 
     /** The {@code port} of a mapping; 0 if it has none. */

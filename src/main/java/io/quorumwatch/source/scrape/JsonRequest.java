@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param every null if the request is part of every scrape, which fails with it. Otherwise it is repeated this often in the background,
  *     where it can neither delay nor fail a scrape
  * @param needsCredentials whether it is left out for a member without credentials, which would only log its refusal
+ * @param keep null to keep the whole response
  */
 public record JsonRequest(
         String name,
@@ -23,12 +24,24 @@ public record JsonRequest(
         @Nullable String body,
         Set<Integer> statuses,
         @Nullable Duration every,
-        boolean needsCredentials) {
+        boolean needsCredentials,
+ @Nullable Keep keep) {
 
-    /** The size limit of a response. */
+    /** The size limit of a response, or of the part that is kept. */
     public static final int MAX_BODY_BYTES = 256 * 1024;
+
+    /** The size limit of a response of which only a part is kept. */
+    public static final int MAX_FILTERED_BYTES = 32 * 1024 * 1024;
+
+    /** Selects the items of a top-level list that have a text field containing the given text. */
+    public record Keep(String list, String containing) {}
 
     public JsonRequest {
         statuses = Set.copyOf(statuses);
+    }
+
+    /** A request whose whole response is kept. */
+    public JsonRequest(String name, String path, int port, @Nullable String body, Set<Integer> statuses, @Nullable Duration every, boolean needsCredentials) {
+        this(name, path, port, body, statuses, every, needsCredentials, null);
     }
 }

@@ -41,6 +41,7 @@ final class MemberFetcher {
             Connector connector,
             IntakePool metrics,
             IntakePool json,
+ Map<JsonRequest.Keep, IntakePool> filtered,
             Timers timers,
             AgentClock clock) {
 
@@ -57,12 +58,21 @@ final class MemberFetcher {
                     PageFormat.NONE,
                     Set.of(),
                     new ScrapeSettings(limit, settings.limits(), false, settings.userAgent(), limit));
+            ScrapeSettings large = new ScrapeSettings(JsonRequest.MAX_FILTERED_BYTES, settings.limits(), false, settings.userAgent(), 0);
+            Map<JsonRequest.Keep, IntakePool> filtered = new HashMap<>();
+            for (JsonRequest request : reader.requests().requests()) {
+                JsonRequest.Keep keep = request.keep();
+                if (keep != null) {
+                    filtered.put(keep, new IntakePool(PageFormat.NONE, () -> new JsonListFilter(keep), large));
+                }
+            }
             Connector connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
-            return new Shared(cluster, reader, connector, metrics, json, Timers.of(vertx), clock);
+            return new Shared(cluster, reader, connector, metrics, json, filtered, Timers.of(vertx), clock);
         }
 
         Future<Void> close() {
             json.close();
+filtered.values().forEach(IntakePool::close);
             return connector.close();
         }
     }
@@ -191,7 +201,7 @@ final class MemberFetcher {
             every = json == null ? null : json.every();
             Connector connector =
                     json == null ? shared.connector() : shared.connector().acceptingJson();
-            IntakePool intakes = json == null ? shared.metrics() : shared.json();
+            IntakePool intakes = json == null ? shared.metrics() : shared.filtered().getOrDefault(json.keep(), shared.json());
             connection = new MemberConnection(target, inquiry, connector, intakes, shared.timers(), shared.clock());
         }
 

@@ -147,7 +147,7 @@ final class PageIntake implements AutoCloseable {
     /** Hands out the page as it was written, unpacked; null where it is not kept. */
     @Nullable
     ByteBuffer takeCopy() {
-        return copy.take();
+        return parser instanceof JsonListFilter filter ? filter.take() : copy.take();
     }
 
     /** How many bytes have arrived, as they were sent. */
