@@ -1,5 +1,6 @@
 package io.quorumwatch.bus;
 
+import java.util.Map;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param fault the kind of error; null if the check passed or got no response, or if the error is not recognized
  * @param cause why there was no response; null if there was one, and in recordings of releases up to 0.3.0
  * @param clientCertificateExpiry of the agent's certificate for this check; null if it has none, or if scrapes use the same one
+ * @param signals what the check has read from the server, by the name of the profile's signal
  */
 public record ClientCheck(
         Kind kind,
@@ -21,7 +23,16 @@ public record ClientCheck(
         @Nullable String error,
         @Nullable Fault fault,
         @Nullable RequestFailure cause,
-        @Nullable Instant clientCertificateExpiry) {
+        @Nullable Instant clientCertificateExpiry, Map<String, Double> signals) {
+
+    public ClientCheck {
+        // Absent in the JSON of earlier releases.
+        signals = signals == null ? Map.of() : Map.copyOf(signals);
+    }
+
+    public ClientCheck(Kind kind, Outcome outcome, Instant at, double seconds, @Nullable String error, @Nullable Fault fault, @Nullable RequestFailure cause, @Nullable Instant clientCertificateExpiry) {
+        this(kind, outcome, at, seconds, error, fault, cause, clientCertificateExpiry, Map.of());
+    }
 
     public ClientCheck(
             Kind kind,
@@ -111,7 +122,12 @@ public record ClientCheck(
 
     /** A copy with the expiry of the agent's certificate. */
     public ClientCheck withClientCertificateExpiry(@Nullable Instant expiry) {
-        return new ClientCheck(kind, outcome, at, seconds, error, fault, cause, expiry);
+        return new ClientCheck(kind, outcome, at, seconds, error, fault, cause, expiry, signals);
+    }
+
+    /** A copy with these signals. */
+    public ClientCheck withSignals(Map<String, Double> read) {
+        return new ClientCheck(kind, outcome, at, seconds, error, fault, cause, clientCertificateExpiry, read);
     }
 
     public boolean passed() {

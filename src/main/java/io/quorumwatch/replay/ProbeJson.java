@@ -1,5 +1,7 @@
 package io.quorumwatch.replay;
 
+import java.util.Map;
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.ClientCheck;
@@ -102,6 +104,7 @@ final class ProbeJson {
                     .put("fault", check.fault() == null ? null : check.fault().word());
             CauseJson.write(json, check.cause(), url);
             writeTime(json, "client_certificate_expiry", check.clientCertificateExpiry());
+check.signals().forEach((name, value) -> json.withObjectProperty("signals").put(name, value));
         }
     }
 
@@ -118,6 +121,8 @@ final class ProbeJson {
         if (outcome == null) {
             return null;
         }
+        Map<String, Double> signals = new HashMap<>();
+        json.path("signals").properties().forEach(entry -> signals.put(entry.getKey(), entry.getValue().asDouble(Double.NaN)));
         ClientCheck recorded = new ClientCheck(
                         kind,
                         outcome,
@@ -125,7 +130,7 @@ final class ProbeJson {
                         json.path("seconds").asDouble(),
                         json.path("error").textValue(),
                         CauseJson.named(ClientCheck.Fault.values(), json.path("fault")))
-                .withClientCertificateExpiry(time(json.path("client_certificate_expiry")));
+                .withSignals(signals).withClientCertificateExpiry(time(json.path("client_certificate_expiry")));
         RequestFailure cause = CauseJson.read(json);
         return cause == null ? recorded : Checker.reevaluate(recorded, cause);
     }

@@ -117,3 +117,4 @@ headlines:
   sync-standby-missing: commits {are} waiting for a synchronous standby
   postgres-state-unknown: Patroni {cannot} query PostgreSQL on {subjects}
   replay-stalled: "{subjects} {has} stopped replaying WAL"
+  archive-failing: "{subjects} {is} failing to archive WAL"

@@ -79,6 +79,8 @@ signals:
   # A replica reports WAL as received before it is flushed, and replays it only afterwards.
   unstored-entries: [{request: status, query: "xlog.received_location > xlog.replayed_location", by-one-member: true}]
   write-activity: [{request: status, field: /xlog/location, only-when-leading: true, by-one-member: true}]
+  # The write check reads it.
+  archive-failing: [{metrics: [pg_stat_archiver], how: derived, by-one-member: true}]
   advertised-port: [{request: cluster, query: 'members[?name == "$status".patroni.name].port | [0]'}]
   writable: &primary [*presumed-primary, {request: status, field: /xlog/location, above: 0, missing: 0}]
   replica: [{request: status, field: /role, equals: [replica, standby_leader]}]
@@ -135,7 +137,7 @@ charts:
 
 restart-advice:
   # The settings below decide which restarts strict mode allows.
-  ignore: [failover-paused, sync-standby-missing, replay-stalled]
+  ignore: [failover-paused, sync-standby-missing, replay-stalled, archive-failing]
   settings:
     can-lead: "the replicas' tags nofailover and failover_priority, their watchdog, and synchronous_mode in /config"
     confirmations-needed: synchronous_mode_strict in /config
@@ -276,6 +278,18 @@ rules:
     remedy: >-
       Run `SELECT pg_is_wal_replay_paused()` on {member}, and look for long queries in pg_stat_activity, which delay replay. Then check its
       disk with `iostat -x 1 5`.
+  archive-failing:
+    value: archive-failing
+    above: 0
+    when: primary
+    # PostgreSQL retries at least once a minute, so one failed round raises nothing.
+    for: {warning: 75s, clear-after: 5s}
+    summary: "{member} fails to archive its WAL"
+    description: PostgreSQL keeps every segment until it is archived, so the disk fills up. Backups lack the latest writes.
+    remedy: >-
+      Search the PostgreSQL log of {member} for "archive", and repair the `archive_command` or its destination. Check the free space of
+      pg_wal on {host} with `df`. Do not delete files in pg_wal.
+    blind-spot: Only a passing write-check reads the state of WAL archiving. Its role must be allowed to read pg_stat_archiver.
   failover-paused:
     concern: leader
     scope: leader

@@ -312,6 +312,7 @@ public final class ClusterReader implements LookReader {
                 signals.set(signal.name(), sources.read(signal, signals.get(Signal.LEADS) == 1));
             }
         }
+        look.checks().forEach(check -> check.signals().forEach(signals::set));
         if (derivation.foreign()) {
             signals.set(Signal.IN_GROUP, 0);
         } else if (signals.get(Signal.LEADS) == 1) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.check;
 
+import java.util.Map;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.RequestFailure;
@@ -14,7 +15,11 @@ record CheckResult(
         @Nullable Outcome outcome,
         @Nullable String error,
         @Nullable Fault fault,
-        @Nullable RequestFailure cause) {
+        @Nullable RequestFailure cause, Map<String, Double> signals) {
+
+    CheckResult(@Nullable Outcome outcome, @Nullable String error, @Nullable Fault fault, @Nullable RequestFailure cause) {
+        this(outcome, error, fault, cause, Map.of());
+    }
 
     CheckResult(@Nullable Outcome outcome, @Nullable String error, @Nullable Fault fault) {
         this(outcome, error, fault, null);
@@ -31,6 +36,10 @@ record CheckResult(
     static final CheckResult FILTERED = of(Fault.FILTERED, "connecting to the port timed out");
     static final CheckResult UNRESOLVED =
             of(RequestFailure.of(RequestFailure.Kind.DNS, "the name was not resolved in time"));
+
+    static CheckResult passed(Map<String, Double> signals) {
+        return new CheckResult(Outcome.PASSED, null, null, null, signals);
+    }
 
     static CheckResult of(Fault fault, String error) {
         return new CheckResult(fault.outcome(), error, fault);

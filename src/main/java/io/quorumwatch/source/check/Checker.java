@@ -185,7 +185,7 @@ public final class Checker {
                                 run.seconds(),
                                 error(result),
                                 result.fault(),
-                                result.cause()))
+                                result.cause()).withSignals(result.signals()))
                 .compose(result -> result == null
                         ? Future.succeededFuture()
                         : certificateExpiry(target).map(result::withClientCertificateExpiry));

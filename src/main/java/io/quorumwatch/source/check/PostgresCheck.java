@@ -189,12 +189,15 @@ final class PostgresCheck implements Check {
     }
 
     /** A fatal error, as PgBouncer sends without a server, reaches the caller only as a closed connection. */
-    private Future<CheckResult> commit(SqlConnection connection) {
+    private Future<CheckResult> commit(CheckRun run, SqlConnection connection) {
         Buffer received = PostgresTap.attach(connection, MAX_BYTES);
         return connection
                 .query(WRITE.replace("{row}", "" + row))
                 .execute()
-                .map(CheckResult.PASSED)
+                .compose(committed -> {
+ run.run().onResponse();
+ return PostgresArchiver.read(connection).map(CheckResult::passed);
+})
                 .recover(thrown -> {
                     CheckResult lastError =
                             thrown instanceof PgException ? null : PostgresErrors.find(received.toString(UTF_8));
@@ -225,7 +228,7 @@ final class PostgresCheck implements Check {
                     .using(run.vertx())
                     .build();
             // A pool that is closed during a hung query never finishes closing. The idle timeout ends such a query.
-            return pool.withConnection(this::commit)
+            return pool.withConnection(connection -> commit(run, connection))
                     .andThen(ended -> {
                         var unused = pool.close();
                     })
