@@ -131,7 +131,9 @@ public enum Signal implements Word {
     /** 0 if the member's confirmations do not count towards a commit. */
     CAN_CONFIRM,
     /** The leader's own count of its connected voting followers. */
-    FOLLOWERS;
+    FOLLOWERS,
+    /** How many configured voters must serve for a certain quorum. A leader has it only if some of them may not really vote. */
+    MEMBERS_NEEDED;
 
     private static final Map<String, Signal> BY_NAME =
             Arrays.stream(values()).collect(Collectors.toMap(Signal::word, each -> each));

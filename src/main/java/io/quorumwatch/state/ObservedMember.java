@@ -33,6 +33,7 @@ public final class ObservedMember {
             Signal.CAN_LEAD,
             Signal.CONFIRMATIONS_NEEDED,
             Signal.CAN_CONFIRM,
+            Signal.MEMBERS_NEEDED,
             Signal.CHANGES_LEAD);
 
     private final MemberConfig config;

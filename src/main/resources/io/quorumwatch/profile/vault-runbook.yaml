@@ -87,6 +87,7 @@ remedies:
         - "{member} is cut off."
         - &sides Check the network between the {detail.sides} on the port of `cluster_addr`, by default 8201.
         - Also check the disk of {member} (`df`, `dmesg | tail`), because a full or failed disk looks the same.
+        - In OpenBao and before Vault 1.19, so does a removed node, which `vault operator raft list-peers` no longer shows.
         - &majority Do not restart nodes on the majority side.
     - if: [detail.majority=true]
       step: [*sides, *majority]

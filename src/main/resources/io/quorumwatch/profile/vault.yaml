@@ -5,6 +5,7 @@ topology: leader
 # Readiness: an unsealed node is usable while requests through it reach a working leader, even if its own log lags.
 capabilities: [forwards-to-leader]
 terminology: {member: node, leader: Vault leader, follower: standby}
+roles: {all: [member, learner], default: member, voters: [member], in-group: [member, learner]}
 
 pages: {path: "/v1/sys/metrics?format=prometheus"}
 # After a leader freezes, the other nodes do not respond for about 4 s while one takes over. That must not be three failed scrapes.
@@ -93,6 +94,8 @@ signals:
     - {metrics: [vault_raft_storage_stats_fsm_pending], not-labels: {cluster: ""}}
     - {metrics: [vault_raft_storage_stats_fsm_pending]}
   committee-size: [{metrics: [vault_raft_peers], only-when-leading: true, by-one-member: true}]
+  # Without a token, only this shows that some nodes do not vote.
+  spare-voters: [{metrics: [vault_autopilot_failure_tolerance], only-when-leading: true, by-one-member: true}]
   autopilot-healthy: [{metrics: [vault_autopilot_healthy], only-when-leading: true, by-one-member: true}]
   # Vault fails a request that it cannot audit, and still passes its health check. The counters appear with the first request.
   unready:

@@ -1,5 +1,6 @@
 package io.quorumwatch.health.blindspot;
 
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
@@ -50,6 +51,14 @@ final class MembershipBlindSpots {
                             List.of(Condition.QUORUM_LOST.key(), Condition.QUORUM_MARGIN.key()),
                             "the metrics of this version can show a learner as a voter, so restarts are refused",
                             "Make probes available, or set the committee-size parameter to the number of voters and `role: learner` on each learner."));
+        }
+        if (state.members().stream().anyMatch(member -> member.current(Signal.MEMBERS_NEEDED) > 0)) {
+            spots.add(new BlindSpot(
+                    cluster,
+                    null,
+                    List.of(Condition.QUORUM_LOST.key(), Condition.QUORUM_MARGIN.key()),
+                    "the leader does not confirm that every configured voter votes",
+                    "Give the agent a token that can read the member list, or set the committee-size parameter to the number of voters and `role: learner` on each non-voter."));
         }
         return spots;
     }

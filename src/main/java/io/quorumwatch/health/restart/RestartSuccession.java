@@ -20,6 +20,23 @@ record RestartSuccession(
     record Obstacle(Reason reason, List<ObservedMember> members, String explanation) {}
 
     Optional<Obstacle> check(ObservedMember leader) {
+        return checkVotes(leader).or(() -> checkRoles(leader));
+    }
+
+    private Optional<Obstacle> checkVotes(ObservedMember leader) {
+        long needed = (long) leader.signals().get(Signal.MEMBERS_NEEDED);
+        if (remaining.size() >= needed) {
+            return Optional.empty();
+        }
+        return Optional.of(new Obstacle(
+                Reason.NEEDED_TO_COMMIT,
+                List.of(target),
+                "Some {term:members} may not vote, so a quorum is certain only with " + needed + " of them, and " + remaining.size()
+                        + " would serve without {member}. Restore any that are down. To identify the voters, let the agent read the"
+                        + " member list, or set committee-size and give each non-voter `role: learner`."));
+    }
+
+    private Optional<Obstacle> checkRoles(ObservedMember leader) {
         if (!leader.equals(target)) {
             return target.current(Signal.CAN_CONFIRM) == 0 ? Optional.empty() : checkCommits(List.of(leader));
         }

@@ -40,6 +40,7 @@ final class ClusterPeers {
     private final LeaderLinks links;
     private final LeaderClaims claims;
     private final ProvenLag lag;
+ private final NeededMembers needed;
     private final Duration pollEvery;
 
     /** The latest member list. It outlasts its leader, because it matters most when there is none. */
@@ -51,6 +52,7 @@ final class ClusterPeers {
     private ClusterPeers(Profile profile, ClusterConfig cluster, PeerNames names, Duration maxAge) {
         this.profile = profile;
         this.names = names;
+needed = new NeededMembers(profile, names);
         Topology topology = profile.catalogue().topology();
         pollEvery = cluster.pollEvery();
         Duration countAge = Stream.of(Signal.FOLLOWERS, Signal.BONDS)
@@ -78,7 +80,8 @@ final class ClusterPeers {
         return needed ? new ClusterPeers(profile, cluster, names, maxAge) : null;
     }
 
-    void change(List<String> group) {
+    void change(ClusterConfig cluster, List<String> group) {
+needed.change(cluster);
         members.keySet().retainAll(group);
         group.forEach(name -> members.computeIfAbsent(name, unused -> new Follower()));
         claims.keepOnly(members.keySet());
@@ -157,6 +160,9 @@ final class ClusterPeers {
         List<MemberStatus.Peer> own = withLeader(name, member, member.report.members());
         if (own != null && (listed == null || member.equals(leader))) {
             listed = own;
+        }
+        if (listed == null && member.signals.isTrue(Signal.LEADS)) {
+            signals.set(Signal.MEMBERS_NEEDED, needed.read(member.signals, member.report));
         }
         if (leader != null) {
             signals.set(Signals.PROVEN_LAG, provenLag(scrape, member, leader, staleIndex));

@@ -70,7 +70,7 @@ public final class ClusterReader implements LookReader {
         this.names = new PeerNames(group(cluster));
         this.peers = ClusterPeers.of(profile, cluster, names);
         if (peers != null) {
-            peers.change(group(cluster));
+            peers.change(cluster, group(cluster));
         }
         LinkRule links = profile.links();
         this.silentLinks = links == null || links.heard() == null
@@ -126,7 +126,7 @@ public final class ClusterReader implements LookReader {
         names.change(group(cluster));
         deriver.keepOnly(members);
         if (peers != null) {
-            peers.change(group(cluster));
+            peers.change(cluster, group(cluster));
         }
     }
 
