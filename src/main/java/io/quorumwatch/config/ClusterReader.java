@@ -157,6 +157,8 @@ final class ClusterReader {
             options = options.withWriteCheck(
                     new WriteCheck(every, new AccessReader(files).read(keys, Access.PLAIN, null)));
             keys.close();
+        } else if (write != null && write.startsWithDigit()) {
+            write.refuse("true, false or a mapping such as {every: 30s}");
         } else if (section.flag("write-check", false)) {
             options = options.withWriteCheck(WriteCheck.DEFAULT);
         }

@@ -70,6 +70,10 @@ final class Setting {
         return node instanceof SequenceNode;
     }
 
+    boolean startsWithDigit() {
+        return isScalar() && characters().matches("\\d.*");
+    }
+
     boolean isScalar() {
         return node instanceof ScalarNode && !isNothing();
     }

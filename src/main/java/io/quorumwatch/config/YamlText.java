@@ -80,9 +80,17 @@ final class YamlText {
                     line,
                     "",
                     "YAML syntax error: " + OneLine.of(problem),
-                    "well-formed YAML" + hint + context + place,
+                    "well-formed YAML" + hint + context + place + noBreakSpace(text),
                     null);
         }
+    }
+
+    /** It looks like a space, often comes from a web page, and can cause an error on a later line. */
+    private static String noBreakSpace(String text) {
+        int index = text.indexOf('\u00a0');
+        return index < 0
+                ? ""
+                : "; line " + text.substring(0, index + 1).lines().count() + " has a no-break space (U+00A0), which YAML does not read as a space";
     }
 
     private static boolean isAtVariable(@Nullable Mark mark, String text) {

@@ -67,6 +67,11 @@ public final class CheckBlindSpots {
         return write == null ? null : write.get("blind-spot").optionalText();
     }
 
+    private static boolean needsLogin(Catalogue catalogue) {
+        ProfileNode write = write(catalogue);
+        return write != null && "postgres".equals(write.get("protocol").optionalText());
+    }
+
     private static @Nullable ProfileNode write(Catalogue catalogue) {
         return declared(catalogue, ClientCheck.Kind.WRITE);
     }
@@ -91,7 +96,7 @@ public final class CheckBlindSpots {
                     null,
                     conditions,
                     "writes are not checked: " + hidden.strip(),
-                    "Set `write-check: true` on the cluster."));
+needsLogin(state.plan().catalogue()) ? "Set `write-check` on the cluster, with the `basic-auth` of a PostgreSQL role." : "Set `write-check: true` on the cluster."));
         } else if (writes && write(state.plan().catalogue()) == null) {
             spots.add(new BlindSpot(
                     cluster,
