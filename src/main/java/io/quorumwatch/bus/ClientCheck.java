@@ -1,7 +1,7 @@
 package io.quorumwatch.bus;
 
-import java.util.Map;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,14 +23,23 @@ public record ClientCheck(
         @Nullable String error,
         @Nullable Fault fault,
         @Nullable RequestFailure cause,
-        @Nullable Instant clientCertificateExpiry, Map<String, Double> signals) {
+        @Nullable Instant clientCertificateExpiry,
+        Map<String, Double> signals) {
 
     public ClientCheck {
         // Absent in the JSON of earlier releases.
         signals = signals == null ? Map.of() : Map.copyOf(signals);
     }
 
-    public ClientCheck(Kind kind, Outcome outcome, Instant at, double seconds, @Nullable String error, @Nullable Fault fault, @Nullable RequestFailure cause, @Nullable Instant clientCertificateExpiry) {
+    public ClientCheck(
+            Kind kind,
+            Outcome outcome,
+            Instant at,
+            double seconds,
+            @Nullable String error,
+            @Nullable Fault fault,
+            @Nullable RequestFailure cause,
+            @Nullable Instant clientCertificateExpiry) {
         this(kind, outcome, at, seconds, error, fault, cause, clientCertificateExpiry, Map.of());
     }
 

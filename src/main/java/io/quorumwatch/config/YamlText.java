@@ -90,7 +90,8 @@ final class YamlText {
         int index = text.indexOf('\u00a0');
         return index < 0
                 ? ""
-                : "; line " + text.substring(0, index + 1).lines().count() + " has a no-break space (U+00A0), which YAML does not read as a space";
+                : "; line " + text.substring(0, index + 1).lines().count()
+                        + " has a no-break space (U+00A0), which YAML does not read as a space";
     }
 
     private static boolean isAtVariable(@Nullable Mark mark, String text) {

@@ -1,7 +1,5 @@
 package io.quorumwatch.replay;
 
-import java.util.Map;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.ClientCheck;
@@ -16,6 +14,7 @@ import io.quorumwatch.source.scrape.ProbeResult.Response;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,7 +103,8 @@ final class ProbeJson {
                     .put("fault", check.fault() == null ? null : check.fault().word());
             CauseJson.write(json, check.cause(), url);
             writeTime(json, "client_certificate_expiry", check.clientCertificateExpiry());
-check.signals().forEach((name, value) -> json.withObjectProperty("signals").put(name, value));
+            check.signals()
+                    .forEach((name, value) -> json.withObjectProperty("signals").put(name, value));
         }
     }
 
@@ -122,7 +122,9 @@ check.signals().forEach((name, value) -> json.withObjectProperty("signals").put(
             return null;
         }
         Map<String, Double> signals = new HashMap<>();
-        json.path("signals").properties().forEach(entry -> signals.put(entry.getKey(), entry.getValue().asDouble(Double.NaN)));
+        json.path("signals")
+                .properties()
+                .forEach(entry -> signals.put(entry.getKey(), entry.getValue().asDouble(Double.NaN)));
         ClientCheck recorded = new ClientCheck(
                         kind,
                         outcome,
@@ -130,7 +132,8 @@ check.signals().forEach((name, value) -> json.withObjectProperty("signals").put(
                         json.path("seconds").asDouble(),
                         json.path("error").textValue(),
                         CauseJson.named(ClientCheck.Fault.values(), json.path("fault")))
-                .withSignals(signals).withClientCertificateExpiry(time(json.path("client_certificate_expiry")));
+                .withSignals(signals)
+                .withClientCertificateExpiry(time(json.path("client_certificate_expiry")));
         RequestFailure cause = CauseJson.read(json);
         return cause == null ? recorded : Checker.reevaluate(recorded, cause);
     }

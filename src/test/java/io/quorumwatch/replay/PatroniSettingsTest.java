@@ -79,6 +79,36 @@ class PatroniSettingsTest {
         assertThat(advice("a").safe()).isFalse();
     }
 
+    /** Each history lists the received and the replayed position, scrape by scrape. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            9/9 9/9 9/9         | false | false | keep serving
+            20/10 30/20 40/30   | false | false | keep serving
+            9/9 9/9 10/9        | false | false | Replay stands still on b
+            10/9 10/9 10/9      | false | false | Replay stands still on b
+            20/9 20/9 20/15     | false | false | keep serving
+            20/9                | false | false | Retry after the next scrape
+            9/9 9/9 9/9         | true  | false | resume it if it is paused
+            20/9 20/9 20/9      | false | true  | is eligible
+            """)
+    void aSuccessorIsJudgedByItsProgress(String history, boolean paused, boolean nofailover, String expected) {
+        for (String step : history.split(" ", -1)) {
+            String[] positions = step.split("/", -1);
+            now = now.plusSeconds(1);
+            scrape(
+                    "a",
+                    "",
+                    "'role': 'primary', 'xlog': {'location': %s}, 'patroni': {'name': 'a'}".formatted(positions[0]));
+            scrape(
+                    "b",
+                    "",
+                    "'role': 'replica', 'xlog': {'received_location': %s, 'replayed_location': %s, 'paused': %s}, 'tags': {'nofailover': %s}, %s"
+                            .formatted(positions[0], positions[1], paused, nofailover, STREAMING));
+        }
+
+        assertThat(advice("a").explanation()).contains(expected);
+    }
+
     private RestartAdvice advice(String node) {
         return RestartAdvice.of(watch.snapshot(), node, now);
     }

@@ -55,7 +55,7 @@ public record ConfigWarning(String key, String reason, String text) {
         }
         for (ClusterConfig cluster : config.clusters()) {
             trailingSlashes(cluster, warnings);
-warnings.addAll(PostgresWarnings.of(cluster));
+            warnings.addAll(PostgresWarnings.of(cluster));
             Duration deadline = cluster.parameters().duration("round-deadline");
             if (deadline != null && cluster.pollEvery().compareTo(deadline) > 0) {
                 warnings.add(new ConfigWarning(

@@ -16,10 +16,11 @@ final class PostgresWarnings {
         if (write == null || write.access().basicUser() != null || !writesToPostgres(cluster)) {
             return List.of();
         }
-        return List.of(new ConfigWarning(
-                cluster.name() + ".write-check",
-                "no_login",
-                "the check cannot log in to PostgreSQL; use {basic-auth: {username: quorumwatch, password-file: FILE}}"));
+        return List.of(
+                new ConfigWarning(
+                        cluster.name() + ".write-check",
+                        "no_login",
+                        "the check cannot log in to PostgreSQL; use {basic-auth: {username: quorumwatch, password-file: FILE}}"));
     }
 
     private static boolean writesToPostgres(ClusterConfig cluster) {

@@ -104,7 +104,14 @@ record MemberSource(
         return new RequestPlan(
                 plan.requests().stream()
                         .map(each -> new JsonRequest(
-                                each.name(), each.path(), each.port(), each.body(), each.statuses(), TIMEOUT, false, each.keep()))
+                                each.name(),
+                                each.path(),
+                                each.port(),
+                                each.body(),
+                                each.statuses(),
+                                TIMEOUT,
+                                false,
+                                each.keep()))
                         .toList(),
                 plan.defaultPath());
     }

@@ -1,8 +1,8 @@
 package io.quorumwatch.cli.inspect;
 
-import io.quorumwatch.source.scrape.JsonListFilter;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.cli.console.CommandFailure;
+import io.quorumwatch.source.scrape.JsonListFilter;
 import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.JsonResponse;
 import java.io.IOException;
@@ -22,11 +22,13 @@ final class ResponseSource {
     static JsonResponse read(JsonRequest request, String file) {
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             JsonRequest.Keep keep = request.keep();
-int limit = keep == null ? JsonRequest.MAX_BODY_BYTES : JsonRequest.MAX_FILTERED_BYTES;
-byte[] body = in.readNBytes(limit + 1);
+            int limit = keep == null ? JsonRequest.MAX_BODY_BYTES : JsonRequest.MAX_FILTERED_BYTES;
+            byte[] body = in.readNBytes(limit + 1);
             int status = Collections.min(request.statuses());
-            if (body.length > limit) { return JsonResponse.failed(status, ScrapeFailure.TOO_LARGE); }
-return keep == null ? JsonResponse.of(status, ByteBuffer.wrap(body)) : filter(status, body, keep);
+            if (body.length > limit) {
+                return JsonResponse.failed(status, ScrapeFailure.TOO_LARGE);
+            }
+            return keep == null ? JsonResponse.of(status, ByteBuffer.wrap(body)) : filter(status, body, keep);
         } catch (IOException | InvalidPathException unreadable) {
             throw CommandFailure.failed(
                     "cannot read " + file + "; expected a file with the response to request " + request.name());

@@ -96,7 +96,9 @@ public final class CheckBlindSpots {
                     null,
                     conditions,
                     "writes are not checked: " + hidden.strip(),
-needsLogin(state.plan().catalogue()) ? "Set `write-check` on the cluster, with the `basic-auth` of a PostgreSQL role." : "Set `write-check: true` on the cluster."));
+                    needsLogin(state.plan().catalogue())
+                            ? "Set `write-check` on the cluster, with the `basic-auth` of a PostgreSQL role."
+                            : "Set `write-check: true` on the cluster."));
         } else if (writes && write(state.plan().catalogue()) == null) {
             spots.add(new BlindSpot(
                     cluster,

@@ -53,12 +53,13 @@ final class MembershipBlindSpots {
                             "Make probes available, or set the committee-size parameter to the number of voters and `role: learner` on each learner."));
         }
         if (state.members().stream().anyMatch(member -> member.current(Signal.MEMBERS_NEEDED) > 0)) {
-            spots.add(new BlindSpot(
-                    cluster,
-                    null,
-                    List.of(Condition.QUORUM_LOST.key(), Condition.QUORUM_MARGIN.key()),
-                    "the leader does not confirm that every configured voter votes",
-                    "Give the agent a token that can read the member list, or set the committee-size parameter to the number of voters and `role: learner` on each non-voter."));
+            spots.add(
+                    new BlindSpot(
+                            cluster,
+                            null,
+                            List.of(Condition.QUORUM_LOST.key(), Condition.QUORUM_MARGIN.key()),
+                            "the leader does not confirm that every configured voter votes",
+                            "Give the agent a token that can read the member list, or set the committee-size parameter to the number of voters and `role: learner` on each non-voter."));
         }
         return spots;
     }

@@ -1,6 +1,5 @@
 package io.quorumwatch.health.restart;
 
-import java.util.stream.Collectors;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
@@ -8,6 +7,7 @@ import io.quorumwatch.state.ObservedMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Checks what a count of voters does not show: that the members that remain include a leader, and the followers that it needs to commit.
@@ -31,7 +31,8 @@ record RestartSuccession(
         return Optional.of(new Obstacle(
                 Reason.NEEDED_TO_COMMIT,
                 List.of(target),
-                "Some {term:members} may not vote, so a quorum is certain only with " + needed + " of them, and " + remaining.size()
+                "Some {term:members} may not vote, so a quorum is certain only with " + needed + " of them, and "
+                        + remaining.size()
                         + " would serve without {member}. Restore any that are down. To identify the voters, let the agent read the"
                         + " member list, or set committee-size and give each non-voter `role: learner`."));
     }
@@ -49,8 +50,9 @@ record RestartSuccession(
                                     + hint(Signal.CAN_LEAD))));
         }
         return checkCommits(remaining.stream()
-                .filter(member -> !member.signals().isFalse(Signal.CAN_LEAD))
-                .toList()).or(this::checkReplay);
+                        .filter(member -> !member.signals().isFalse(Signal.CAN_LEAD))
+                        .toList())
+                .or(this::checkReplay);
     }
 
     /** A successor is chosen by what it has received, so one that does not replay may win over one that does. */
@@ -76,7 +78,8 @@ record RestartSuccession(
                 : Optional.of(new Obstacle(
                         Reason.NO_SUCCESSOR,
                         unproven,
-                        "Replay has not been seen to advance on " + names(unproven) + " yet. Retry after the next scrape."));
+                        "Replay has not been seen to advance on " + names(unproven)
+                                + " yet. Retry after the next scrape."));
     }
 
     /** A member that fails its clients or our scrapes can still be elected. */

@@ -65,7 +65,7 @@ final class RequestParser {
                         : Set.of(200),
                 node.has("every") ? age(node.get("every")) : null,
                 needsCredentials,
- node.has("keep") ? keep(node.get("keep")) : null);
+                node.has("keep") ? keep(node.get("keep")) : null);
     }
 
     private static JsonRequest.Keep keep(ProfileNode node) {

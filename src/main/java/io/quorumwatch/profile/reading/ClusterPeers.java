@@ -40,7 +40,7 @@ final class ClusterPeers {
     private final LeaderLinks links;
     private final LeaderClaims claims;
     private final ProvenLag lag;
- private final NeededMembers needed;
+    private final NeededMembers needed;
     private final Duration pollEvery;
 
     /** The latest member list. It outlasts its leader, because it matters most when there is none. */
@@ -52,7 +52,7 @@ final class ClusterPeers {
     private ClusterPeers(Profile profile, ClusterConfig cluster, PeerNames names, Duration maxAge) {
         this.profile = profile;
         this.names = names;
-needed = new NeededMembers(profile, names);
+        needed = new NeededMembers(profile, names);
         Topology topology = profile.catalogue().topology();
         pollEvery = cluster.pollEvery();
         Duration countAge = Stream.of(Signal.FOLLOWERS, Signal.BONDS)
@@ -81,7 +81,7 @@ needed = new NeededMembers(profile, names);
     }
 
     void change(ClusterConfig cluster, List<String> group) {
-needed.change(cluster);
+        needed.change(cluster);
         members.keySet().retainAll(group);
         group.forEach(name -> members.computeIfAbsent(name, unused -> new Follower()));
         claims.keepOnly(members.keySet());

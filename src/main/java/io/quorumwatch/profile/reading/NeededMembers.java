@@ -5,7 +5,6 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.ClusterTerms;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.Parameters;
 import io.quorumwatch.profile.definition.Profile;
 import java.util.Collections;
 import java.util.HashMap;
@@ -35,12 +34,13 @@ final class NeededMembers {
     NeededMembers(Profile profile, PeerNames names) {
         this.profile = profile;
         this.names = names;
-        supported = profile.catalogue().hasSignal(SPARE_VOTERS);
+        supported =
+                profile.namedSignals().stream().anyMatch(signal -> signal.name().equals(SPARE_VOTERS));
     }
 
     void change(ClusterConfig cluster) {
         members = cluster.members();
-        votersDeclared = cluster.parameters().number(Parameters.COMMITTEE_SIZE, 0) > 0;
+        votersDeclared = cluster.parameters().number("committee-size", 0) > 0;
     }
 
     /** Takes a scrape of the leader. Returns {@code NaN} if a majority of the configured voters is enough. */

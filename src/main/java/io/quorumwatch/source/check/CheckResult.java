@@ -1,12 +1,12 @@
 package io.quorumwatch.source.check;
 
-import java.util.Map;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.client.Failure;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +15,11 @@ record CheckResult(
         @Nullable Outcome outcome,
         @Nullable String error,
         @Nullable Fault fault,
-        @Nullable RequestFailure cause, Map<String, Double> signals) {
+        @Nullable RequestFailure cause,
+        Map<String, Double> signals) {
 
-    CheckResult(@Nullable Outcome outcome, @Nullable String error, @Nullable Fault fault, @Nullable RequestFailure cause) {
+    CheckResult(
+            @Nullable Outcome outcome, @Nullable String error, @Nullable Fault fault, @Nullable RequestFailure cause) {
         this(outcome, error, fault, cause, Map.of());
     }
 

@@ -179,13 +179,14 @@ public final class Checker {
                 .map(result -> result.outcome() == null
                         ? null
                         : new ClientCheck(
-                                spec.kind(),
-                                result.outcome(),
-                                run.startedAt(),
-                                run.seconds(),
-                                error(result),
-                                result.fault(),
-                                result.cause()).withSignals(result.signals()))
+                                        spec.kind(),
+                                        result.outcome(),
+                                        run.startedAt(),
+                                        run.seconds(),
+                                        error(result),
+                                        result.fault(),
+                                        result.cause())
+                                .withSignals(result.signals()))
                 .compose(result -> result == null
                         ? Future.succeededFuture()
                         : certificateExpiry(target).map(result::withClientCertificateExpiry));

@@ -48,6 +48,9 @@ final class PostgresArchiver {
     }
 
     private static Future<Row> row(SqlConnection connection, String query) {
-        return connection.query("SET LOCAL statement_timeout = '1s'; " + query).execute().map(rows -> rows.next().iterator().next());
+        return connection
+                .query("SET LOCAL statement_timeout = '1s'; " + query)
+                .execute()
+                .map(rows -> rows.next().iterator().next());
     }
 }

@@ -195,9 +195,9 @@ final class PostgresCheck implements Check {
                 .query(WRITE.replace("{row}", "" + row))
                 .execute()
                 .compose(committed -> {
- run.run().onResponse();
- return PostgresArchiver.read(connection).map(CheckResult::passed);
-})
+                    run.run().onResponse();
+                    return PostgresArchiver.read(connection).map(CheckResult::passed);
+                })
                 .recover(thrown -> {
                     CheckResult lastError =
                             thrown instanceof PgException ? null : PostgresErrors.find(received.toString(UTF_8));

@@ -63,7 +63,9 @@ public final class JsonListFilter extends JsonPageParser {
             item.json().writeFieldName(from.currentName());
         }
         item.json().copyCurrentEvent(from);
-        matches |= depth() == ITEM_DEPTH && token == JsonToken.VALUE_STRING && from.getText().contains(keep.containing());
+        matches |= depth() == ITEM_DEPTH
+                && token == JsonToken.VALUE_STRING
+                && from.getText().contains(keep.containing());
         if (list.length() + item.length() > JsonRequest.MAX_BODY_BYTES) {
             fail(ScrapeFailure.TOO_LARGE);
         } else if (depth() == ITEM_DEPTH && token.isStructEnd()) {

@@ -25,7 +25,7 @@ public record JsonRequest(
         Set<Integer> statuses,
         @Nullable Duration every,
         boolean needsCredentials,
- @Nullable Keep keep) {
+        @Nullable Keep keep) {
 
     /** The size limit of a response, or of the part that is kept. */
     public static final int MAX_BODY_BYTES = 256 * 1024;
@@ -41,7 +41,14 @@ public record JsonRequest(
     }
 
     /** A request whose whole response is kept. */
-    public JsonRequest(String name, String path, int port, @Nullable String body, Set<Integer> statuses, @Nullable Duration every, boolean needsCredentials) {
+    public JsonRequest(
+            String name,
+            String path,
+            int port,
+            @Nullable String body,
+            Set<Integer> statuses,
+            @Nullable Duration every,
+            boolean needsCredentials) {
         this(name, path, port, body, statuses, every, needsCredentials, null);
     }
 }

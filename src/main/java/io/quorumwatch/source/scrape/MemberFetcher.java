@@ -41,7 +41,7 @@ final class MemberFetcher {
             Connector connector,
             IntakePool metrics,
             IntakePool json,
- Map<JsonRequest.Keep, IntakePool> filtered,
+            Map<JsonRequest.Keep, IntakePool> filtered,
             Timers timers,
             AgentClock clock) {
 
@@ -58,7 +58,8 @@ final class MemberFetcher {
                     PageFormat.NONE,
                     Set.of(),
                     new ScrapeSettings(limit, settings.limits(), false, settings.userAgent(), limit));
-            ScrapeSettings large = new ScrapeSettings(JsonRequest.MAX_FILTERED_BYTES, settings.limits(), false, settings.userAgent(), 0);
+            ScrapeSettings large = new ScrapeSettings(
+                    JsonRequest.MAX_FILTERED_BYTES, settings.limits(), false, settings.userAgent(), 0);
             Map<JsonRequest.Keep, IntakePool> filtered = new HashMap<>();
             for (JsonRequest request : reader.requests().requests()) {
                 JsonRequest.Keep keep = request.keep();
@@ -72,7 +73,7 @@ final class MemberFetcher {
 
         Future<Void> close() {
             json.close();
-filtered.values().forEach(IntakePool::close);
+            filtered.values().forEach(IntakePool::close);
             return connector.close();
         }
     }
@@ -201,7 +202,8 @@ filtered.values().forEach(IntakePool::close);
             every = json == null ? null : json.every();
             Connector connector =
                     json == null ? shared.connector() : shared.connector().acceptingJson();
-            IntakePool intakes = json == null ? shared.metrics() : shared.filtered().getOrDefault(json.keep(), shared.json());
+            IntakePool intakes =
+                    json == null ? shared.metrics() : shared.filtered().getOrDefault(json.keep(), shared.json());
             connection = new MemberConnection(target, inquiry, connector, intakes, shared.timers(), shared.clock());
         }
 

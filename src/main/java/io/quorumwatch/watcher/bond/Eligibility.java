@@ -21,13 +21,13 @@ record Eligibility(int tolerance, @Nullable Signal limit, boolean inherent) {
         int successors = voters.unseen();
         int confirming = voters.unseen();
         int leaders = 0;
-int membersNeeded = 0;
+        int membersNeeded = 0;
         List<MemberView> joined = voters.joined();
         for (MemberView member : joined) {
             needed = Math.max(needed, (int) Math.ceil(member.signals().get(Signal.CONFIRMATIONS_NEEDED)));
             if (member.signals().isTrue(Signal.LEADS)) {
                 leaders++;
-membersNeeded = (int) member.signals().get(Signal.MEMBERS_NEEDED);
+                membersNeeded = (int) member.signals().get(Signal.MEMBERS_NEEDED);
             } else {
                 successors += member.signals().isFalse(Signal.CAN_LEAD) ? 0 : 1;
                 confirming += member.signals().isFalse(Signal.CAN_CONFIRM) ? 0 : 1;

@@ -217,6 +217,11 @@ class SetupAdviceVertxTest {
         assertThat(member.requests()).noneMatch(request -> request.startsWith("PUT"));
     }
 
+    @Test
+    void aPostgresWriteCheckWithoutALoginIsReported() throws IOException {
+        assertThat(checkBuiltIn("profile: patroni, write-check: true").out()).contains("cannot log in to PostgreSQL");
+    }
+
     /** Patroni 3.1 does not report its own name, so its port cannot be looked up. */
     @Test
     void aCheckRunsWithAConfiguredPortAndIsReportedWithoutOne(Vertx vertx) throws IOException {

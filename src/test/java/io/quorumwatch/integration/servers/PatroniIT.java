@@ -49,7 +49,7 @@ class PatroniIT {
                         superuser: {username: postgres, password: "%6$s"}
                         replication: {username: replicator, password: "%6$s"}
                       parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap,
-                        ssl: "on", ssl_cert_file: "%8$s", ssl_ca_file: "%8$s", ssl_key_file: "%4$s/server.key"}
+                        archive_mode: "on", ssl: "on", ssl_cert_file: "%8$s", ssl_ca_file: "%8$s", ssl_key_file: "%4$s/server.key"}
                       pg_hba:
                         - %7$s
                         - host all postgres 127.0.0.1/32 scram-sha-256
@@ -92,6 +92,7 @@ class PatroniIT {
                     cases.tlsWorksAsInLibpq();
                     cases.bothChecksPassThroughPgBouncer(pgbouncer, ports.get(2), "session", "disable");
                     cases.bothChecksPassThroughPgBouncer(pgbouncer, ports.get(2), "transaction", "require");
+                    cases.failingArchivingIsReadAndDoesNotFailTheCheck();
                     cases.aHungCommitStaysATimeout();
                 }
             }

@@ -10,9 +10,14 @@ import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgConnection;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs both checks against production settings of a running PostgreSQL server, which has the manual's role and table. */
@@ -129,6 +134,47 @@ final class PostgresCases implements AutoCloseable {
                         sslmode.equals("require") ? Fault.TLS : null);
             }
         }
+    }
+
+    void failingArchivingIsReadAndDoesNotFailTheCheck() throws IOException {
+        archiveWith("false");
+        assertSignals(Map.of("archive-failing", 1.0));
+        archiveWith("true");
+        assertSignals(Map.of("archive-failing", 0.0));
+
+        // The statistics omit a command that is not found.
+        archiveWith("./missing");
+        node.awaitLog("exit code 127");
+        execute("SELECT pg_stat_reset_shared('archiver')");
+        try (Stream<Path> files = Files.list(node.directory().resolve("data/pg_wal/archive_status"))) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".ready")).toList()) {
+                Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+            }
+        }
+        assertSignals(Map.of("archive-failing", 1.0));
+
+        execute("REVOKE EXECUTE ON FUNCTION pg_ls_archive_statusdir FROM quorumwatch");
+        assertSignals(Map.of("archive-failing", 0.0));
+        execute("REVOKE SELECT ON pg_stat_archiver FROM PUBLIC");
+        assertSignals(Map.of());
+    }
+
+    private void archiveWith(String command) {
+        execute("ALTER SYSTEM SET archive_command = '" + command + "'");
+        execute("SELECT pg_reload_conf()");
+        node.awaitLog("changed to \"" + command + "\"");
+        assertResult(check("write"), null);
+        execute("SELECT pg_switch_wal()");
+    }
+
+    private void assertSignals(Map<String, Double> expected) {
+        OneCheck write = check("write");
+        node.await("the check reads " + expected, () -> {
+            ClientCheck result = write.run();
+            assertThat(result.passed()).as("%s", result).isTrue();
+            assertThat(result.signals()).isEqualTo(expected);
+        });
     }
 
     /** The second run waits for the first one's commit, which holds the row. */

@@ -56,7 +56,8 @@ class JsonRequestsVertxTest {
                                     .strip());
                             if (request.path().endsWith("/self")) {
                                 var unused = request.response().end("{\"state\": \"Leader\"}");
-                            } else if (request.path().endsWith("/metrics")) {
+                            } else if (request.path().endsWith("/metrics")
+                                    && !request.path().startsWith("/v1/")) {
                                 var unused = request.response().end("term 7\n");
                             } else {
                                 other.accept(request.response());
@@ -189,5 +190,19 @@ class JsonRequestsVertxTest {
         assertThat(successes).isEqualTo(5);
         assertThat(received.stream().filter(request -> request.contains("/other")))
                 .hasSizeLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void aNomadLeaderWith5000TaskGroupsStillShowsItsDiskLatency() throws Exception {
+        String gauge =
+                "{\"Name\": \"nomad.nomad.job_summary.queued\", \"Labels\": {\"job\": \"" + "j".repeat(200) + "\"}},";
+        String sample =
+                "{\"Name\": \"nomad.nomad.broker.wait_time\", \"Mean\": 9000, \"Labels\": {\"job\": \"a.raft.b\"}},";
+        String body = "{\"Gauges\": [" + gauge.repeat(7 * 5000) + "{}], \"Samples\": [" + sample.repeat(5000)
+                + "{\"Name\": \"nomad.raft.leader.dispatchLog\", \"Mean\": 3000.5}]}";
+
+        scrape("extends: nomad", "http://127.0.0.1:" + server(replying(200, body)), "30s");
+
+        assertThat(next().signals().get("log-write-milliseconds")).isEqualTo(3000.5);
     }
 }
