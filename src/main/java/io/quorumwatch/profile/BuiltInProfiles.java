@@ -12,6 +12,7 @@ import io.quorumwatch.profile.netsy.NetsyDeriver;
 import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Signature;
+import io.quorumwatch.profile.vault.LeaderAddressDeriver;
 import io.quorumwatch.profile.zksync.ZksyncDeriver;
 import io.quorumwatch.profile.zookeeper.ZxidDeriver;
 import io.quorumwatch.source.exposition.Page;
@@ -115,6 +116,7 @@ final class BuiltInProfiles {
             case "zksync" ->
                 new Derivers(
                         ZksyncDeriver.FAMILIES, false, (kind, cluster, others) -> new ZksyncDeriver(kind, cluster));
+            case "vault" -> new Derivers(List.of(), false, (kind, cluster, others) -> new LeaderAddressDeriver());
             case "zookeeper" -> new Derivers(List.of(), false, (kind, cluster, others) -> new ZxidDeriver());
             default -> null;
         };

@@ -6,6 +6,7 @@ topology: leader
 capabilities: [forwards-to-leader]
 terminology: {member: node, leader: Vault leader, follower: standby}
 roles: {all: [member, learner], default: member, voters: [member], in-group: [member, learner]}
+deriver: {name: vault}
 
 pages: {path: "/v1/sys/metrics?format=prometheus"}
 # After a leader freezes, the other nodes do not respond for about 4 s while one takes over. That must not be three failed scrapes.
@@ -59,7 +60,8 @@ signals:
   hears-leader:
     - {request: health, field: /ha_connection_healthy}
     - {request: leader, field: /leader_address, how: present, zero-is-absent: true}
-    # A listener with redact_addresses empties that address, so an empty one says nothing about a standby.
+    # A listener with redact_addresses empties that address, so an empty one counts only from a node that has shown one before.
+    - {metrics: [leader_address], how: derived}
     - {request: leader, query: "is_self || ((!ha_enabled || null) && `0`)"}
     # From 1.19 on, a standby that has a leader reports its connection, even with that setting.
     - {request: health, query: "((standby && removed_from_cluster == `false`) || null) && `0`"}

@@ -187,4 +187,24 @@ class VaultVariantsTest {
         assertThat(cluster.firing()).contains("partition");
         assertThat(cluster.advice(1).safe()).isFalse();
     }
+
+    @Test
+    void anAddressThatDisappearsCountsWithoutAutopilot() {
+        Cluster cluster = new Cluster(3, 3, false);
+        cluster.run(10);
+        cluster.isolated.add(2);
+        cluster.run(60);
+
+        assertThat(cluster.firing()).contains("partition");
+    }
+
+    @Test
+    void redactionThatStartsLaterRaisesNothing() {
+        Cluster cluster = new Cluster(3, 3, false);
+        cluster.run(10);
+        cluster.redacted = true;
+        cluster.run(60);
+
+        assertThat(cluster.watch.fired()).isEmpty();
+    }
 }
