@@ -65,6 +65,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: a member does not apply committed entries{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A member's applied index is below its commit index and does not advance. Requests to it time out. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchArchiveFailing
+        expr: quorumwatch:condition_firing:alerting{condition="archive-failing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node fails to archive its WAL{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: PostgreSQL keeps every segment until it is archived, so the disk fills up. Backups lack the latest writes. This text quotes default thresholds; the cluster's may differ. Search the PostgreSQL log of the node for "archive", and repair the `archive_command` or its destination. Check the free space of pg_wal on the node's host with `df`. Do not delete files in pg_wal. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchAttestationExpiring
         expr: quorumwatch:condition_firing:alerting{condition="attestation-expiring"}
         labels:
@@ -170,6 +177,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: a member is missing peer connections{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A reachable member does not have all the peer connections that it should have to running members. Check the network between the affected members in both directions (ping, firewall rules, peer certificates). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchBrokerPaused
+        expr: quorumwatch:condition_firing:alerting{condition="broker-paused"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the evaluation broker is paused{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Nomad accepts jobs, but places no allocation and replaces none that fails. This text quotes default thresholds; the cluster's may differ. Find out whether the pause is still needed, then run `nomad operator scheduler set-config -pause-eval-broker=false`. The setting is stored in Raft, so it outlasts a change of leader. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCatalogShift
         expr: quorumwatch:condition_firing:alerting{condition="catalog-shift"}
         labels:
@@ -890,7 +904,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node holds the leader lock, but is still in recovery{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: It accepts no writes, and no other node can be promoted while it holds the lock. This text quotes default thresholds; the cluster's may differ. Run `ps -ef --forest` on the node's host, and read the Patroni and PostgreSQL logs of the node. Wait if it is replaying WAL. If its `restore_command` hangs, repair the archive or end that command. If Patroni's `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: It accepts no writes, and no other node can be promoted while it holds the lock. This text quotes default thresholds; the cluster's may differ. Run `ps -ef --forest` on the node's host, and read the Patroni and PostgreSQL logs of the node. Wait if it is replaying WAL, and end any long query that blocks the replay. If its `restore_command` hangs, repair the archive or end that command. If Patroni's `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchProposalsFailing
         expr: quorumwatch:condition_firing:alerting{condition="proposals-failing"}
         labels:
@@ -954,6 +968,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node is slow to replay WAL{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: More than 16777216 bytes have been received but not replayed. Queries see old data, and a promotion would take longer. This text quotes default thresholds; the cluster's may differ. Run `SELECT pg_is_wal_replay_paused()` on the node, and look for long queries in pg_stat_activity, which delay replay. Then check its disk with `iostat -x 1 5`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchReplayStalled
+        expr: quorumwatch:condition_firing:alerting{condition="replay-stalled"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node has stopped replaying WAL{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: It may be promoted, but would accept no writes until it has replayed the WAL that it has received. This text quotes default thresholds; the cluster's may differ. Run `SELECT pg_is_wal_replay_paused()` on the node, and look in its pg_stat_activity for long transactions, which block replay. End them, or run `SELECT pg_wal_replay_resume()`. Otherwise check its disk with `iostat -x 1 5`. If the delay is intended, give the node the tag nofailover. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchReplicaDataGap
         expr: quorumwatch:condition_firing:alerting{condition="replica-data-gap"}
         labels:

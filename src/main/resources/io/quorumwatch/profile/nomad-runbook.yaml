@@ -92,3 +92,6 @@ remedies:
   quorum-lost.first: >-
     Run `nomad operator raft list-peers -stale` with a management token to list the voters, and bring the missing ones back with their data
     and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+
+headlines:
+  broker-paused: the evaluation broker {is} paused

@@ -34,9 +34,9 @@ causes:
     explains: [postgres-stopped, replica-not-streaming, connectivity, leadership, progress]
     before: member-stopped
     remedy: >-
-      Run `ps -ef --forest` on {host}, and read the Patroni and PostgreSQL logs of {member}. Wait if it is replaying WAL. If its
-      `restore_command` hangs, repair the archive or end that command. If Patroni's `pre_promote` script hangs, repair what it waits for.
-      Do not promote another node with pg_ctl.
+      Run `ps -ef --forest` on {host}, and read the Patroni and PostgreSQL logs of {member}. Wait if it is replaying WAL, and end any
+      long query that blocks the replay. If its `restore_command` hangs, repair the archive or end that command. If Patroni's
+      `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl.
   dcs-unreachable:
     summary: Patroni cannot reach the distributed configuration store (DCS). No replica is promoted, and without failsafe mode the primary demotes itself.
     when: [dcs-unreachable]

@@ -263,7 +263,6 @@ rules:
     blind-spot: none
     summary: "{member} has stopped replaying WAL"
     description: It may be promoted, but would accept no writes until it has replayed the WAL that it has received.
-    explains: [replay-behind]
     remedy: >-
       Run `SELECT pg_is_wal_replay_paused()` on {member}, and look in its pg_stat_activity for long transactions, which block replay. End
       them, or run `SELECT pg_wal_replay_resume()`. Otherwise check its disk with `iostat -x 1 5`. If the delay is intended, give the node

@@ -1,0 +1,71 @@
+package io.quorumwatch.replay;
+
+import static io.quorumwatch.replay.Replayed.END;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.ManualBlocks;
+import io.quorumwatch.testing.TestClusters;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Recordings of real servers that keep serving clients during a fault. */
+@Tag("simulation")
+class QuietFaultRecordingsTest {
+
+    /** Reports block both replicas from second 19. That on pg-2 ends at 75, and that on pg-3 at 86. At 95, pg-2 is paused briefly. */
+    @Test
+    void aSwitchoverWaitsUntilEveryCandidateReplays() {
+        Replayed run = Replayed.of("findings/patroni/replay-blocked");
+
+        assertThat(run.adviceAt(17, "pg-1").safe()).isTrue();
+        for (int second = 21; second < 85; second++) {
+            assertThat(run.adviceAt(second, "pg-1").safe())
+                    .as("second %d", second)
+                    .isFalse();
+        }
+        assertThat(run.adviceAt(21, "pg-1").explanation()).contains("pg-2, pg-3", "This ends when replay advances");
+        assertThat(run.adviceAt(81, "pg-1").explanation()).contains("still on pg-3", "name pg-2 as the candidate");
+        assertThat(run.adviceAt(89, "pg-1").safe()).isTrue();
+        assertThat(run.adviceAt(96.5, "pg-1").blocking()).containsExactly("pg-2");
+        assertThat(run.adviceAt(END, "pg-1").safe()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "patroni/replay-blocked, replay-stalled, 83, pg-2 pg-3",
+        "patroni/archiving-warned, archive-failing, 103, pg-1 pg-2 pg-3",
+        "nomad/broker-paused, broker-paused, 78, nomad-1 nomad-2 nomad-3"
+    })
+    void aWarningNamesTheFaultAndBlocksNoHarmlessRestart(
+            String recording, String condition, int second, String members) {
+        Replayed run = Replayed.of("findings/" + recording);
+
+        assertThat(run.fired()).containsOnly(condition);
+        assertThat(run.incidentAt(second).firstCause().cause()).isEqualTo(condition);
+        assertThat(run.incidents()).noneMatch(incident -> incident.severity().pages());
+        assertThat(members.split(" "))
+                .allMatch(member -> run.adviceAt(second, member).safe());
+        assertThat(run.healthAt(END)).isEqualTo(HealthStatus.READY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"patroni, archiving-warned, 103", "nomad, broker-paused, 78"})
+    void theManualShowsARealReport(String system, String recording, int second) throws IOException {
+        Incident incident = Replayed.of("findings/" + system + "/" + recording).incidentAt(second);
+        var cluster = TestClusters.load(Path.of("src/test/resources/findings", system, recording, "quorumwatch.yaml"))
+                .get(0);
+        IncidentSummary summary =
+                new IncidentSummary(incident, Profiles.load().profile(cluster).plan(cluster));
+
+        ManualBlocks.assertCurrent(
+                system + ".md", "sample", "> " + summary.text() + "\n>\n> " + summary.nextSteps() + "\n\n");
+    }
+}
