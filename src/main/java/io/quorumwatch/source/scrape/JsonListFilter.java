@@ -45,12 +45,24 @@ public final class JsonListFilter extends JsonPageParser {
         if (depth() == 1 && token.isStructStart()) {
             result = Output.create();
             result.json().writeStartObject();
-            result.json().writeArrayFieldStart(keep.list());
         } else if (result != null && depth() == 1 && token.isStructEnd()) {
-            // This also ends the list and the object.
+            // This also ends the object.
             result.json().close();
-        } else if (result != null && depth() >= ITEM_DEPTH && keep.list().equals(field(1))) {
-            readItem(token, from, result);
+        } else if (result != null && keep.list().equals(field(1))) {
+            readList(token, from, result);
+        }
+    }
+
+    private void readList(JsonToken token, JsonParser from, Output list) throws IOException {
+        if (depth() < ITEM_DEPTH && token == JsonToken.START_ARRAY) {
+            list.json().writeArrayFieldStart(keep.list());
+        } else if (depth() < ITEM_DEPTH && token == JsonToken.END_ARRAY) {
+            list.json().writeEndArray();
+        } else if (depth() >= ITEM_DEPTH && list.json().getOutputContext().inArray()) {
+            readItem(token, from, list);
+        }
+        if (list.length() + (item == null ? 0 : item.length()) > JsonRequest.MAX_BODY_BYTES) {
+            fail(ScrapeFailure.TOO_LARGE);
         }
     }
 
@@ -66,9 +78,7 @@ public final class JsonListFilter extends JsonPageParser {
         matches |= depth() == ITEM_DEPTH
                 && token == JsonToken.VALUE_STRING
                 && from.getText().contains(keep.containing());
-        if (list.length() + item.length() > JsonRequest.MAX_BODY_BYTES) {
-            fail(ScrapeFailure.TOO_LARGE);
-        } else if (depth() == ITEM_DEPTH && token.isStructEnd()) {
+        if (depth() == ITEM_DEPTH && token.isStructEnd()) {
             item.json().close();
             if (matches) {
                 list.json().writeRawValue(item.text().toString());

@@ -29,6 +29,12 @@ class JsonListFilterTest {
         assertThat(read("{'list':[{'a':'yes'}]}", 3)).isEqualTo("{'list':[{'a':'yes'}]}");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "[]", "{'list':null}", "{'list':{'a':{'name':'yes'}}}"})
+    void aMissingListDoesNotBecomeAnEmptyOne(String body) {
+        assertThat(read(body, 3)).isEqualTo("{}");
+    }
+
     @Test
     void limitsBothTheKeptItemsAndASingleItem() {
         assertThat(read("{'list':[" + "{'name':'yes'},".repeat(20_000), 4096)).isEqualTo("TOO_LARGE");
