@@ -94,9 +94,6 @@ peers:
 charts:
   commits: {title: Entries committed per second, rate: commit-index}
 
-restart-advice:
-  ignore: [broker-paused]
-
 conditions:
   connections-failing: {explains: [member-not-serving, client-check-failing]}
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
@@ -152,6 +149,7 @@ rules:
     above: 0
     # Operators pause it briefly to delete evaluations.
     for: {warning: 1m, clear-after: 5s}
+    worsened-by-restart: none
     summary: the evaluation broker is paused
     description: Nomad accepts jobs, but places no allocation and replaces none that fails.
     remedy: >-

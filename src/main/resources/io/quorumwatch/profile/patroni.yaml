@@ -137,7 +137,7 @@ charts:
 
 restart-advice:
   # The settings below decide which restarts strict mode allows.
-  ignore: [failover-paused, sync-standby-missing, replay-stalled, archive-failing]
+  ignore: [failover-paused, sync-standby-missing]
   settings:
     can-lead: "the replicas' tags nofailover and failover_priority, their watchdog, and synchronous_mode in /config"
     confirmations-needed: synchronous_mode_strict in /config
@@ -261,6 +261,8 @@ rules:
     # Longer than the default max_standby_streaming_delay, after which PostgreSQL cancels the blocking queries itself.
     for: {warning: 40s, clear-after: 5s}
     blind-spot: none
+    # The primary's restart is refused from the first stalled scrape, without this condition.
+    worsened-by-restart: none
     summary: "{member} has stopped replaying WAL"
     description: It may be promoted, but would accept no writes until it has replayed the WAL that it has received.
     remedy: >-
@@ -283,6 +285,7 @@ rules:
     when: primary
     # PostgreSQL retries at least once a minute, so one failed round raises nothing.
     for: {warning: 75s, clear-after: 5s}
+    worsened-by-restart: none
     summary: "{member} fails to archive its WAL"
     description: PostgreSQL keeps every segment until it is archived, so the disk fills up. Backups lack the latest writes.
     remedy: >-
