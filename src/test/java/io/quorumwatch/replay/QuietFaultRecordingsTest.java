@@ -31,11 +31,40 @@ class QuietFaultRecordingsTest {
                     .as("second %d", second)
                     .isFalse();
         }
-        assertThat(run.adviceAt(21, "pg-1").explanation()).contains("pg-2, pg-3", "This ends when replay advances");
+        assertThat(run.adviceAt(21, "pg-1").explanation()).contains("pg-2, pg-3", "End the queries that block replay");
         assertThat(run.adviceAt(81, "pg-1").explanation()).contains("still on pg-3", "name pg-2 as the candidate");
         assertThat(run.adviceAt(89, "pg-1").safe()).isTrue();
         assertThat(run.adviceAt(96.5, "pg-1").blocking()).containsExactly("pg-2");
         assertThat(run.adviceAt(END, "pg-1").safe()).isTrue();
+    }
+
+    /** Only vault-1 to vault-3 vote, and the agent has no token. vault-2 is killed at second 10, and autopilot promotes the rest at 36. */
+    @Test
+    void nonVotersDoNotStandInForAStoppedVoter() {
+        Replayed run = Replayed.of("findings/vault/non-voters");
+
+        assertThat(run.adviceAt(8, "vault-3").safe())
+                .as("%s", run.adviceAt(8, "vault-3"))
+                .isTrue();
+        for (int second = 11; second < 35; second++) {
+            assertThat(run.adviceAt(second, "vault-1").safe())
+                    .as("second %d", second)
+                    .isFalse();
+            assertThat(run.adviceAt(second, "vault-3").safe())
+                    .as("second %d", second)
+                    .isFalse();
+        }
+        assertThat(run.adviceAt(12, "vault-3").explanation()).contains("certain only with 4");
+        assertThat(run.adviceAt(12, "vault-3").failureTolerance()).isZero();
+    }
+
+    /** Each fsync of zk-1 takes 900 ms. */
+    @Test
+    void thePrometheusProviderShowsASlowDisk() {
+        Replayed run = Replayed.of("findings/zookeeper/prometheus-provider");
+
+        assertThat(run.firstFiring("fsync-slow").subject()).isEqualTo("zk-1");
+        assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("disk-slow");
     }
 
     @ParameterizedTest
@@ -57,7 +86,12 @@ class QuietFaultRecordingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"patroni, archiving-warned, 103", "nomad, broker-paused, 78"})
+    @CsvSource({
+        "patroni, archiving-warned, 103",
+        "nomad, broker-paused, 78",
+        "zookeeper, prometheus-provider, 70",
+        "vault, non-voters, 58"
+    })
     void theManualShowsARealReport(String system, String recording, int second) throws IOException {
         Incident incident = Replayed.of("findings/" + system + "/" + recording).incidentAt(second);
         var cluster = TestClusters.load(Path.of("src/test/resources/findings", system, recording, "quorumwatch.yaml"))

@@ -69,7 +69,7 @@ record RestartSuccession(
                     Reason.NO_SUCCESSOR,
                     stalled,
                     "Replay stands still on " + names(stalled) + ", so a takeover from {member} could hang."
-                            + " This ends when replay advances: end the queries that block it, or resume it if it is paused."
+                            + " End the queries that block replay, or resume it if it is paused."
                             + alternative));
         }
         List<ObservedMember> unproven = candidates(ReplayProgress.UNPROVEN);
