@@ -69,7 +69,7 @@ zipnet: [leader-absent, leader-multiple, leader-churn, election-fruitless, bond-
   catalog-shift, discovery-slow, attestation-expiring, attestation-refused, member-down,
   connections-failing, certificate-expiring, member-booting, member-hung, member-unstable,
   crash-loop, resources-outside-baseline, traffic-outside-baseline, universe-incident,
-  escalation, watcher-blind, cluster-not-ready, rival-leader, participants-low]
+  escalation, watcher-blind, cluster-not-ready, rival-leader, participants-low, server-unwatched]
 zksync: [member-down, connections-failing, certificate-expiring, member-booting, component-affected,
   member-unready, data-diverged, sync-behind, member-unstable, crash-loop, watcher-blind,
   cluster-not-ready, chain-unavailable, component-stalled, node-rolled-back, main-node-unreachable,

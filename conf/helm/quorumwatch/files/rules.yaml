@@ -645,7 +645,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a member is down or unreachable{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 3 consecutive scrapes of a member have failed. This text quotes default thresholds; the cluster's may differ. Check that the member is running on its host, then run `curl -m 5 URL` from the agent's host, with the agent's credentials. A refused connection means that it is stopped, and a timeout that it is frozen or cut off. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: 3 consecutive scrapes of a member have failed. If it left the cluster on purpose, the warning waits for 120 seconds. This text quotes default thresholds; the cluster's may differ. Check that the member is running on its host, then run `curl -m 5 URL` from the agent's host, with the agent's credentials. A refused connection means that it is stopped, and a timeout that it is frozen or cut off. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMemberHung
         expr: quorumwatch:condition_firing:alerting{condition="member-hung"}
         labels:
@@ -1087,6 +1087,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the number of registered servers does not match the cluster size{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A member reports more or fewer registered servers than the cluster has. If there are more, a server is missing from the agent's configuration or an unexpected server has registered. Check that every member is running, and that the agent's configuration lists exactly those. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchServerUnwatched
+        expr: quorumwatch:condition_firing:alerting{condition="server-unwatched"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: The committee has a server that is not watched{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'The servers have bonds to more peers than the agent''s configuration has, so the faults of one go unnoticed. If you added a server, add it to the members of {{ $labels.watched }} in the agent''s configuration, and reload. If you leave servers out on purpose, set the parameter committee-size. If nobody added one, keep the logs and escalate this as a security incident: it has the committee''s secret. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchSnapshotFailing
         expr: quorumwatch:condition_firing:alerting{condition="snapshot-failing"}
         labels:

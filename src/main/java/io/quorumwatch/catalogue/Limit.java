@@ -92,7 +92,9 @@ public enum Limit {
      */
     TRAFFIC_HEARTBEAT_BYTES("traffic-heartbeat-bytes", 1000),
     /** Seconds within which a returning condition is flapping, and for which it must then stay away. 0 turns damping off. */
-    FLAP_SECONDS("flap-seconds", new NumberRange(0, 86_400), 120);
+    FLAP_SECONDS("flap-seconds", new NumberRange(0, 86_400), 120),
+    /** Seconds for which a member that left its cluster on purpose raises no new warning. */
+    REMOVAL_GRACE_SECONDS("removal-grace-seconds", new NumberRange(0, 86_400), 120);
 
     private static final Map<String, Limit> BY_KEY = new TreeMap<>();
 

@@ -48,6 +48,7 @@ record Assessment(
                 return timeline.unseen(now, UnknownReason.PAUSED, true);
             }
             timeline.suppliedBy(InputSource.of(view, subject, now));
+            timeline.deferWarning(subject != null && view.state().hasJustLeft(subject, now));
             return timeline.seenTrue(now, since, atMost, outlastsDoubt(condition) ? AgentDoubt.NONE : doubt);
         };
         if (outlastsDoubt(condition)) {

@@ -64,6 +64,7 @@ final class ConditionTimeline {
 
     private Duration hiddenFor = Duration.ZERO;
     private boolean fired;
+    private boolean warningDeferred;
 
     /** Whether it has become true again during a recovery period. From then on, being false for a moment proves no recovery. */
     private boolean relapsed;
@@ -149,7 +150,7 @@ final class ConditionTimeline {
         if (fired && (level == null || (level.compareTo(severity) < 0 && !condition.growsQuieter()))) {
             level = severity;
         }
-        if (level == null) {
+        if (level == null || (warningDeferred && !unresolved && !level.pages())) {
             return become(VerdictState.PENDING, timing.firstSeverity(), condition.key(), trueSince);
         }
         fired = true;
@@ -212,6 +213,11 @@ final class ConditionTimeline {
             forgetTruth();
         }
         return become(VerdictState.UNKNOWN, fired ? severity : timing.firstSeverity(), why.word(), now);
+    }
+
+    /** Sets whether a new warning stays pending. That delays no page, and ends nothing that has fired. */
+    void deferWarning(boolean deferred) {
+        warningDeferred = deferred;
     }
 
     /** Records where the inputs of a true condition come from. */

@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -32,6 +33,7 @@ public final class ClusterState {
     private final CommitProof proof;
     private final Instant lastElection;
     private final List<Approval> approvals;
+    private final Departures departures;
     private final @Nullable Instant steadySince;
 
     /** In the order of {@link #members}. */
@@ -54,7 +56,8 @@ public final class ClusterState {
             LeaderHistory history,
             CommitProof proof,
             Instant lastElection,
-            List<Approval> approvals) {
+            List<Approval> approvals,
+            Departures departures) {
         this.plan = plan;
         this.members = members;
         this.positions = new HashMap<>();
@@ -69,6 +72,7 @@ public final class ClusterState {
         this.proof = proof;
         this.lastElection = lastElection;
         this.approvals = approvals;
+        this.departures = departures;
         this.steadySince = null;
         this.serving = serving;
         this.service = service;
@@ -92,6 +96,7 @@ public final class ClusterState {
         membership = Membership.isAffected(previous, member) || unwatched.count() != before.unwatched.count()
                 ? Membership.of(plan, members, unwatched.count())
                 : before.membership;
+        departures = before.departures.with(before, member, membership, at);
         claimants = claimants(members, membership);
         ObservedMember leader = soleReachable(claimants, at);
         LeaderHistory updated = before.history.with(member, leader, membership);
@@ -141,7 +146,8 @@ public final class ClusterState {
                 history,
                 CommitProof.NONE,
                 Instant.MIN,
-                List.of());
+                List.of(),
+                Departures.NONE);
     }
 
     /** The state after a reading. A late reading of a member that is no longer configured changes nothing. */
@@ -174,7 +180,16 @@ public final class ClusterState {
             served.add(same ? servingHistory(config.name()) : ServingHistory.NONE);
         }
         return new ClusterState(
-                changed, List.copyOf(retained), served, service, unwatched, history, proof, lastElection, approvals);
+                changed,
+                List.copyOf(retained),
+                served,
+                service,
+                unwatched,
+                history,
+                proof,
+                lastElection,
+                approvals,
+                departures);
     }
 
     /** Drops everything that has a timestamp. */
@@ -374,6 +389,12 @@ public final class ClusterState {
     /** The approved restarts of this cluster's members. One that has just expired may still be among them. */
     public List<Approval> approvals() {
         return approvals;
+    }
+
+    /** Whether the member left the cluster on purpose, so recently that it may still be in discovery or the configuration. */
+    public boolean hasJustLeft(String name, Instant now) {
+        Instant left = departures.leftAt().get(name);
+        return left != null && now.isBefore(left.plusSeconds((long) plan.limit(Limit.REMOVAL_GRACE_SECONDS)));
     }
 
     /** Leader changes since monitoring began. Never decreases. */

@@ -80,7 +80,8 @@ attestation-expiring: >-
   urgent below {attestation-urgent-hours} hours, and is critical below {attestation-critical-minutes} minutes.
 attestation-refused: Peers have rejected a {term:member} at least {refusal-bursts} times since it last had all its {term:links}.
 member-down: >-
-  {failed-scrapes} consecutive scrapes of a {term:member} have failed.
+  {failed-scrapes} consecutive scrapes of a {term:member} have failed. If it left the {term:cluster} on purpose, the warning waits for
+  {removal-grace-seconds} seconds.
 member-booting: >-
   A {term:member} responds to scrapes but has not joined. It is still starting, cannot reach its peers, or belongs to another
   {term:cluster}.

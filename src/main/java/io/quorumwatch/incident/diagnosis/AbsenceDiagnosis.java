@@ -11,15 +11,13 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.Departures;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Processes that are not there: stopped, or never there. */
 final class AbsenceDiagnosis implements Diagnosis {
-
-    /** The signal by which a member reports that it is leaving its cluster on request. */
-    private static final String LEAVING = "leaving";
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
@@ -33,7 +31,7 @@ final class AbsenceDiagnosis implements Diagnosis {
 
     /** A graceful leave begins some seconds before the process exits. Any response with an error is from a later process. */
     private static boolean hasLeft(MemberCase member) {
-        return member.history().observed().signals().get(LEAVING) == 1
+        return member.history().observed().signals().get(Departures.LEAVING) == 1
                 && !ProcessFacts.respondsWithError(member)
                 && !PeerFacts.backTo(member);
     }
