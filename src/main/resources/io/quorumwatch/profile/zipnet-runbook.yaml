@@ -5,6 +5,7 @@ diagnoses:
   - io.quorumwatch.profile.mosaik.RoundDiagnosis
   - io.quorumwatch.profile.mosaik.AggregatorCrashDiagnosis
   - io.quorumwatch.profile.mosaik.EscalationDiagnosis
+  - io.quorumwatch.profile.mosaik.SettingsDiagnosis
 
 symptoms:
   rounds: {conditions: [participants-low], roles: [aggregator]}
@@ -75,6 +76,16 @@ causes:
       Check the publishers: that they are running, log "sealed envelope" and reach the aggregator. To count the registered clients,
       {metric:zipnet_client_registry_size}. If the lower level is intended, the warning ends by itself within 30 minutes.
 
+  settings-changing:
+    summary: Some servers have restarted with settings that give another group, so they do not bond with the rest.
+    explains: [member-booting, attestation-refused, discovery-slow, server-registry-incomplete, clients-missing, connectivity, leadership, history, progress, rounds]
+    before: wrong-group
+    remedy:
+      restarts: named
+      step: >-
+        If you are changing ZIPNET_MIN_PARTICIPANTS or another setting that determines the group, finish the change: restart {detail.remaining}
+        with the new value, one at a time. No round finalizes until all servers agree. If the change was a mistake, leave those running, and
+        restore the former settings on the servers that have restarted (committee secret, universe, heartbeat, instance and minimum).
   wrong-group:
     remedy: >-
       Compare the settings of {member} with those of its peers (committee secret, universe, heartbeat, instance and ZIPNET_MIN_PARTICIPANTS
@@ -153,6 +164,7 @@ remedies:
     with {member}.
 
 headlines:
+  settings-changing: the servers {are} running with different settings
   aggregator-stopped: the aggregator {has} stopped
   aggregate-missing: no aggregate {is} reaching the committee
   clients-absent: too few clients {are} taking part in rounds

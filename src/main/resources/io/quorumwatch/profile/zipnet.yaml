@@ -15,7 +15,7 @@ parameters:
 
 # A server joins the committee's group and one group per collection: at least Broadcasts, ClientRegistry and ServerRegistry.
 deriver: {name: mosaik, min-groups-per-instance: 4}
-java-rules: [io.quorumwatch.profile.mosaik.ParticipationRules]
+java-rules: [io.quorumwatch.profile.mosaik.ParticipationRules, io.quorumwatch.profile.mosaik.UnwatchedServerRules]
 verbose-logs: "Start {member} with RUST_LOG=info,zipnet_node=debug,mosaik=debug."
 
 charts:
@@ -54,7 +54,7 @@ restart:
 
 conditions:
   clients-missing: on
-  server-registry-incomplete: on
+  server-registry-incomplete: {description: A server reports fewer registered servers than the committee has.}
   attestation-expiring:
     blind-spot: "Export the expiry time of each ticket, for example as zipnet_attestation_expiry_timestamp_seconds."
   resources-outside-baseline: on
@@ -73,6 +73,8 @@ limits:
   # With fewer participants, a few idle clients would halve a round.
   participants-low-min-baseline: {default: 10}
 
+restarts: none
+
 rules:
   participants-low:
     concern: round
@@ -82,9 +84,18 @@ rules:
       The median of the last 11 rounds is far below that of the last hour, which shrinks the anonymity set. A lasting level becomes the
       baseline within 30 minutes.
     blind-spot: *participants
+  server-unwatched:
+    concern: bond
+    for: {warning: 30s, clear-after: 30s}
+    summary: The committee has a server that is not watched
+    description: The servers have bonds to more peers than the agent's configuration has, so the faults of one go unnoticed.
+    blind-spot: none
+    remedy: >-
+      If you added a server, add it to the members of {cluster} in the agent's configuration, and reload. If you leave servers out on purpose,
+      set the parameter committee-size. If nobody added one, keep the logs and escalate this as a security incident: it has the committee's secret.
 
 restart-advice:
-  ignore: [participants-low]
+  ignore: [participants-low, server-unwatched]
   warn:
     - {roles: [committee, aggregator], message: "Rounds stop while {member} is down."}
 

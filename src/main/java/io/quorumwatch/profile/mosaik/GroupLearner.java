@@ -200,6 +200,24 @@ final class GroupLearner {
         return own.size() == 1 ? own.get(0) : null;
     }
 
+    /**
+     * The one group in which a server differs from others that have joined as many; null if there is none. Servers with different settings
+     * still share their collections, so this finds a committee that has never committed.
+     */
+    @Nullable
+    String differingGroup(String member) {
+        MemberPages pages = members.get(member);
+        if (pages == null || pages.labels.size() < groupsPerInstance || !tooFewForTwoInstances(pages.labels.size())) {
+            return null;
+        }
+        List<String> differing = pages.labels.stream()
+                .filter(label -> !collections.contains(label))
+                .filter(label -> members.values().stream()
+                        .anyMatch(other -> other.labels.size() == pages.labels.size() && !other.labels.contains(label)))
+                .toList();
+        return differing.size() == 1 ? differing.get(0) : null;
+    }
+
     private List<String> groupsOfItsOwn(MemberPages pages) {
         return pages.labels.stream()
                 .filter(label ->

@@ -162,7 +162,8 @@ public final class MosaikDeriver implements Deriver {
         if (instances.foreign()) {
             return instances.told();
         }
-        return group == null ? null : learner.committeeOf(member);
+        String own = group == null ? null : learner.committeeOf(member);
+        return own == null ? learner.differingGroup(member) : own;
     }
 
     /** The entries of the only vector, when the page cannot hold another instance's. */

@@ -7,6 +7,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.profile.mosaik.UnwatchedServerRules;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,8 +49,7 @@ final class RegistryPart {
                 continue;
             }
             registered.add(member.name() + "=" + (long) count);
-            // Additional clients are harmless; an additional server is not.
-            if (condition == Condition.CLIENTS_MISSING ? count < expected : count != expected) {
+            if (allowsSurplus(view) ? count < expected : count != expected) {
                 different.add(member.name());
                 Instant looked = member.page() == null ? now : member.page().answeredAt();
                 since = Instants.earlier(since, looked);
@@ -67,6 +67,11 @@ final class RegistryPart {
         } else {
             findings.reportUnknown(condition, null, unseen(now, view), evidence);
         }
+    }
+
+    /** Additional clients are harmless. So is the entry of a retired or re-keyed server, where a running one has its own condition. */
+    private boolean allowsSurplus(ClusterView view) {
+        return condition == Condition.CLIENTS_MISSING || view.plan().condition(UnwatchedServerRules.CONDITION) != null;
     }
 
     private static UnknownReason unseen(Instant now, ClusterView view) {

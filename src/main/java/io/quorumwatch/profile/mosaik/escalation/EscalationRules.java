@@ -5,6 +5,7 @@ import static io.quorumwatch.catalogue.Condition.ESCALATION;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -23,6 +24,7 @@ import java.util.Set;
 public final class EscalationRules implements Rules {
 
     private int committeeSize;
+    private final ServerCounts serverCounts = new ServerCounts();
     private final Set<String> followed = new HashSet<>();
     private final Map<String, Suspicion> suspicions = new HashMap<>();
 
@@ -64,29 +66,30 @@ public final class EscalationRules implements Rules {
             return;
         }
         followed.add(event.member());
-        if (mustBeHandedOn(event)) {
-            Suspicion known = suspicions.get(event.member());
-            if (known == null || !event.readAt().isBefore(known.until())) {
-                suspicions.put(event.member(), new Suspicion(event));
-            } else {
-                known.add(event);
-            }
+        switch (event.kind()) {
+            case UNKNOWN_COMMIT, DUPLICATE_CLIENT, WRONG_UNIVERSE -> escalate(event);
+            case ROUND_FINALIZED -> serverCounts.add(event, view.plan());
+            default -> {}
         }
     }
 
-    private boolean mustBeHandedOn(LogEvent event) {
-        return switch (event.kind()) {
-            case UNKNOWN_COMMIT, DUPLICATE_CLIENT, WRONG_UNIVERSE -> true;
-            case ROUND_FINALIZED -> {
-                double servers = event.number("servers");
-                yield !Double.isNaN(servers) && servers != committeeSize;
-            }
-            default -> false;
-        };
+    @Override
+    public void read(ClusterView view, MemberReading reading) {
+        serverCounts.read(view, reading.answeredAt());
+    }
+
+    private void escalate(LogEvent event) {
+        Suspicion known = suspicions.get(event.member());
+        if (known == null || !event.readAt().isBefore(known.until())) {
+            suspicions.put(event.member(), new Suspicion(event));
+        } else {
+            known.add(event);
+        }
     }
 
     @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
+        serverCounts.takeMismatches(view.plan(), now).forEach(this::escalate);
         for (MemberView member : view.members()) {
             Suspicion suspicion = suspicions.get(member.name());
             if (suspicion != null && now.isBefore(suspicion.until())) {
@@ -102,7 +105,7 @@ public final class EscalationRules implements Rules {
 
     @Override
     public Instant nextDeadline(Instant now) {
-        Instant next = Instant.MAX;
+        Instant next = Instants.earlierAfter(now, Instant.MAX, serverCounts.nextDeadline());
         for (Suspicion suspicion : suspicions.values()) {
             next = Instants.earlierAfter(now, next, suspicion.until());
         }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
@@ -32,6 +34,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -70,6 +73,37 @@ class EscalationRulesTest {
                 .containsEntry("committee_size", 3);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "3, 4, 4, OK",
+        "3, NaN, 4, OK",
+        "2, 3, 4, FIRING",
+        "2, 4, 4, FIRING",
+        "3, 3, 4, FIRING",
+        "3, 4, 5, FIRING"
+    })
+    void anAdditionalServerEscalatesUnlessTheCommitteeKnowsIt(
+            int bonds, double registered, String servers, VerdictState expected) {
+        scene.run(5);
+        scene.logs(1, EventKind.ROUND_FINALIZED, Map.of("round", "8", "servers", servers));
+        scene.all(actor -> actor.has(bonds));
+        scene.all(actor -> actor.says(Signal.SERVERS_REGISTERED, registered));
+        scene.run(5);
+        scene.expect(ESCALATION, "server-1", expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, OK", "3, FIRING", "NaN, FIRING"})
+    void aRoundWithoutAStoppedServerEscalatesUnlessTheRegistryHasShrunk(double registered, VerdictState expected) {
+        scene.run(5);
+        scene.actor(3).fails(ScrapeFailure.REFUSED);
+        scene.all(actor -> actor.has(1));
+        scene.all(actor -> actor.says(Signal.SERVERS_REGISTERED, registered));
+        scene.run(2);
+        scene.logs(1, EventKind.ROUND_FINALIZED, Map.of("round", "8", "servers", "2"));
+        scene.expect(ESCALATION, "server-1", expected);
+    }
+
     /** Two of three members were configured; the third is added. */
     @Test
     void aRecordThatFitsTheCorrectedConfigurationIsHeldAgainstNobody() {
@@ -79,6 +113,7 @@ class EscalationRulesTest {
         Map<String, String> fields = Map.of("round", "7", "participants", "2", "servers", "3");
         judge.hear(
                 new LogEvent("acme", "server-1", "committee", now, now, EventKind.ROUND_FINALIZED, fields, "a line"));
+        now = now.plus(two.staleAfter());
         assertThat(judge.judge(now)).anyMatch(Verdict::firing);
 
         assertThat(judge.change(plan("server-1", "server-2", "server-3"), now.plusSeconds(1)))

@@ -1,0 +1,82 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.health.restart.RestartCaveats;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.ManualBlocks;
+import io.quorumwatch.testing.TestClusters;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Planned changes of a zipnet committee. UPDATE_DOCS=1 rewrites the examples of the manual. */
+class ZipnetChangesTest {
+
+    private static final String NEW_IDENTITY = "findings/zipnet/lower-minimum-then-new-identity";
+
+    /** A fourth server joins at second 12, and server-3 is retired at 87. The configuration is never updated. */
+    @Test
+    void addingAndRetiringServersIsOneWarning() throws IOException {
+        Replayed run = Replayed.of("findings/zipnet/server-added");
+
+        assertThat(run.firingAt(60)).containsExactly("server-unwatched");
+        assertThat(run.adviceAt(60, "server-2").message()).doesNotContain("server-unwatched");
+        assertThat(run.incidents()).map(Incident::severity).containsOnly(Severity.WARNING);
+        assertThat(run.incidents())
+                .map(Incident::id)
+                .containsOnly(run.incidentAt(60).id());
+        assertInManual("server-added", "findings/zipnet/server-added", 60);
+    }
+
+    /** server-2 returns with a new key at second 105, and its old bundle stays. */
+    @Test
+    void aSurplusInTheRegistryIsSilentAndAllowsRestarts() {
+        Replayed run = Replayed.of(NEW_IDENTITY);
+
+        assertThat(run.incidents()).noneMatch(incident -> run.secondOf(incident.at()) > 100);
+        assertThat(run.adviceAt(Replayed.END, "server-1").safe()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lower-minimum-then-new-identity, 33, 37, server-1 server-2",
+        "lower-minimum-then-new-identity, 45, 63, server-1",
+        "lower-minimum-modelled, 132, 179, server-1 server-2",
+        "lower-minimum-modelled, 186, 239, server-1"
+    })
+    void aHalfFinishedChangeNamesOnlyTheServersThatRemain(String recording, int from, int to, String remaining) {
+        Replayed run = Replayed.of("findings/zipnet/" + recording);
+        for (int second = from; second <= to; second++) {
+            RankedCause first = run.incidentAt(second).firstCause();
+            assertThat(first.cause()).as("second %d", second).isEqualTo("settings-changing");
+            assertThat(Stream.of("server-1", "server-2", "server-3")
+                            .filter(RestartCaveats.removeFrom(first.next())::contains))
+                    .as(first.next())
+                    .containsExactly(remaining.split(" "));
+        }
+    }
+
+    @Test
+    void theManualShowsAStalledRound() throws IOException {
+        assertInManual("stall", "findings/zipnet/lower-minimum-modelled", 60);
+    }
+
+    private static void assertInManual(String block, String recording, int second) throws IOException {
+        ClusterConfig cluster = TestClusters.load(Path.of("src/test/resources", recording, RecordingFiles.CONFIG))
+                .get(0);
+        IncidentSummary summary = new IncidentSummary(
+                Replayed.of(recording).incidentAt(second),
+                Profiles.load().profile(cluster).plan(cluster));
+        ManualBlocks.assertCurrent(
+                "zipnet.md", block, "> " + summary.text() + "\n>\n> " + summary.nextSteps() + "\n\n");
+    }
+}
