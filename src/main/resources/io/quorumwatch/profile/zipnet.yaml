@@ -86,6 +86,7 @@ rules:
     blind-spot: *participants
   server-unwatched:
     concern: bond
+    worsened-by-restart: none
     for: {warning: 30s, clear-after: 30s}
     summary: The committee has a server that is not watched
     description: The servers have bonds to more peers than the agent's configuration has, so the faults of one go unnoticed.
@@ -95,7 +96,13 @@ rules:
       set the parameter committee-size. If nobody added one, keep the logs and escalate this as a security incident: it has the committee's secret.
 
 restart-advice:
-  ignore: [participants-low, server-unwatched]
+  ignore: [participants-low]
+  # Each group has its own leader, and no round finalizes, until the last server has restarted.
+  repair:
+    - cause: settings-changing
+      despite:
+        [leader-multiple, bond-missing, partition, quorum-margin, member-not-serving, no-serving-member, member-lagging, catch-up-stuck,
+         commit-frozen, round-stall, cluster-not-ready]
   warn:
     - {roles: [committee, aggregator], message: "Rounds stop while {member} is down."}
 

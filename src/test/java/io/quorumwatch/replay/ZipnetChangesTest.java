@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.profile.Profiles;
@@ -62,6 +63,18 @@ class ZipnetChangesTest {
                             .filter(RestartCaveats.removeFrom(first.next())::contains))
                     .as(first.next())
                     .containsExactly(remaining.split(" "));
+            for (String server : remaining.split(" ", -1)) {
+                RestartAdvice advice = run.adviceAt(second, server);
+                assertThat(advice.reason().word())
+                        .as("second %d: %s", second, advice.message())
+                        .isIn("recommended", "already-failing");
+            }
+            // A server that stays alone may restart, which is also the way back.
+            RestartAdvice changed = run.adviceAt(second, "server-3");
+            if (changed.safe()) {
+                assertThat(second).isGreaterThan(from);
+                assertThat(changed.reason().word()).isEqualTo("already-failing");
+            }
         }
     }
 

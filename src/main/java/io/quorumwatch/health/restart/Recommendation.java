@@ -45,9 +45,9 @@ final class Recommendation {
     }
 
     /** Whether the cluster already does not serve, and no other voter is away, so that members restart one at a time. */
-    boolean allowsRepair(RestartPolicy.Repair repair) {
+    boolean allowsRepair(RestartPolicy.Repair repair, RestartConditions conditions) {
         return causes.stream().anyMatch(cause -> cause.cause().equals(repair.cause()))
-                && state.service(now).fails()
+                && (state.service(now).fails() || conditions.roundsAreStalled())
                 && quorum.voters().stream().allMatch(voter -> voter.up() && quorum.role(voter) != MemberState.BOOTING);
     }
 

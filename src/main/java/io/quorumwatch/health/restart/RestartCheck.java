@@ -84,8 +84,9 @@ final class RestartCheck {
 
     /** Empty unless a step recommends the restart, and it leaves a majority or is a repair that the profile declares. */
     private Optional<RestartAdvice> checkRecommendation() {
-        List<RestartPolicy.Repair> repairs =
-                policy.repairs().stream().filter(recommendation::allowsRepair).toList();
+        List<RestartPolicy.Repair> repairs = policy.repairs().stream()
+                .filter(repair -> recommendation.allowsRepair(repair, conditions))
+                .toList();
         if (recommendation.causes().isEmpty() || (repairs.isEmpty() && !recommendation.leavesMajority())) {
             return Optional.empty();
         }

@@ -87,6 +87,12 @@ final class RestartConditions {
         return null;
     }
 
+    /** A committee that finalizes no rounds serves no client, even if it has a leader and a majority. */
+    boolean roundsAreStalled() {
+        return verdicts.stream()
+                .anyMatch(verdict -> Condition.ROUND_STALL.isOf(verdict) && verdict.firing() && !verdict.recovering());
+    }
+
     boolean isDataAtRisk(Verdict verdict) {
         return Runbook.of(plan.catalogue()).isDataAtRisk(verdict.condition());
     }
