@@ -204,7 +204,7 @@ public final class Checker {
         if (cause == null) {
             return Future.succeededFuture(result);
         }
-        return OwnCertificates.explain(
+        return OwnCertificates.explain(shared.vertx(), 
                         cause,
                         shared.files(),
                         target.access(),

@@ -65,7 +65,8 @@ final class Connector {
         }
     }
 
-    private final HttpClientAgent client;
+    private final Vertx vertx;
+private final HttpClientAgent client;
     private final MemberAddresses addresses;
     final AccessFiles access;
     final Requests requests;
@@ -77,6 +78,7 @@ final class Connector {
      * @param timeout the deadline of a look; no attempt to connect goes on for longer
      */
     Connector(Vertx vertx, Duration timeout, ScrapeSettings settings) {
+this.vertx = vertx;
         this.timeout = timeout;
         this.settings = settings;
         this.accept = ACCEPT;
@@ -95,6 +97,7 @@ final class Connector {
     }
 
     private Connector(Connector shared, String accept) {
+        this.vertx = shared.vertx;
         this.timeout = shared.timeout;
         this.settings = shared.settings;
         this.accept = accept;
@@ -120,7 +123,7 @@ final class Connector {
                     RequestFailure.of(RequestFailure.Kind.DNS, "the name was not resolved in time"));
         }
         return endpoint.tls()
-                ? OwnCertificates.explain(failure, access, endpoint.access(), now)
+                ? OwnCertificates.explain(vertx, failure, access, endpoint.access(), now)
                 : Future.succeededFuture(failure);
     }
 
