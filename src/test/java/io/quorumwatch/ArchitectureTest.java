@@ -163,7 +163,8 @@ class ArchitectureTest {
                 "Prose",
                 "RequestFailure",
                 "Texts",
-                "TlsFault");
+                "TlsFault",
+                "WorsenedByRestart");
         try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {
             assertThat(CLASSES.stream()
                             .filter(type -> type.getPackageName()

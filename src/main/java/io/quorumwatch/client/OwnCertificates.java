@@ -1,12 +1,12 @@
 package io.quorumwatch.client;
 
-import io.vertx.core.Vertx;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.RequestFailure.Kind;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.internal.PemStores;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
@@ -27,14 +27,16 @@ public final class OwnCertificates {
     private OwnCertificates() {}
 
     /** Returns a local failure if the files explain this one, or else the failure itself. The future never fails. */
-    public static Future<RequestFailure> explain(Vertx vertx, RequestFailure failure, AccessFiles files, Access access, Instant now) {
+    public static Future<RequestFailure> explain(
+            Vertx vertx, RequestFailure failure, AccessFiles files, Access access, Instant now) {
         if (!mayBeOurs(failure) || (access.identity() == null && access.caFile() == null)) {
             return Future.succeededFuture(failure);
         }
         return files.tls(access)
                 .timeout(READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                // Loading a key takes too long for an event loop. Each caller waits for its result, which bounds the queue.
-.compose(tls -> vertx.executeBlocking(() -> inspect(failure, access, tls, now)))
+                // Loading a key takes too long for an event loop. Each caller waits for its result, which bounds the
+                // queue.
+                .compose(tls -> vertx.executeBlocking(() -> inspect(failure, access, tls, now)))
                 .otherwise(failure);
     }
 

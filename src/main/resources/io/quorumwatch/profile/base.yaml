@@ -4,8 +4,3 @@ conditions:
   member-booting: on
   # Its rule already waits for a minute of service.
   member-unstable: {clear-after: 5s}
-
-restart-advice:
-  # Renewing a certificate may need a restart. An expired one blocks restarts regardless.
-  # A failing check blocks them only if clients may be affected.
-  ignore: [certificate-expiring, client-check-failing]

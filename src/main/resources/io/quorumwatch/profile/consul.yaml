@@ -155,6 +155,7 @@ rules:
     value: fsm-pending
     above: 64
     for: 5m
+    worsened-by-restart: peer
     summary: "{member} is slow to apply committed entries"
     description: More than {threshold} batches of entries are waiting to be applied.
     remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).

@@ -169,7 +169,6 @@ charts:
   database: {title: Database size, signal: database-bytes, unit: bytes}
 
 restart-advice:
-  ignore: [requests-expensive, database-growing, database-fragmented, file-descriptors-low]
   refuse:
     - {signal: defragmenting, of: any, message: "{member} is defragmenting and serves no requests. Wait until it has finished."}
     - signal: peer-certificate-wrong-name
@@ -210,6 +209,7 @@ rules:
     # A learner rejects most requests by design, including the agent's own.
     when: &voter [{value: rejects-as-learner, below: 1}]
     for: 10m
+    worsened-by-restart: peer
     summary: "gRPC requests to {member} are failing"
     description: &failure-text "The share of unary gRPC requests that failed with a server error in the last 5 minutes is above {threshold}."
     remedy: &failure-remedy "Find the failing method and code in grpc_server_handled_total on {member}, then read its log for the error."
@@ -220,6 +220,7 @@ rules:
     above: 0.05
     # Longer than the window, so that one burst of errors during an election cannot page.
     for: {page: 6m}
+    worsened-by-restart: peer
     summary: "many gRPC requests to {member} are failing"
     description: *failure-text
     remedy: *failure-remedy
@@ -229,6 +230,7 @@ rules:
     value: grpc-p99
     above: 0.15
     for: {page: 10m}
+    worsened-by-restart: peer
     summary: "gRPC requests to {member} are slow"
     description: "The 99th percentile latency of a unary gRPC method is above {threshold} seconds."
     remedy: "Check disk latency and CPU on {host}, and search the etcd log for 'took too long' to find expensive requests."
@@ -239,6 +241,7 @@ rules:
     below: 4h
     when: [{value: database-quota-bytes, above: 0}]
     for: 10m
+    worsened-by-restart: none
     summary: "the database of {member} will reach its quota soon"
     description: "At the growth rate of the last hour, the time until the quota is reached is below {threshold} seconds."
     remedy: "Check that compaction runs (--auto-compaction-retention) and find the client that writes most, or raise --quota-backend-bytes."
@@ -248,6 +251,7 @@ rules:
     below: 0.5
     when: [{value: database-used-bytes, above: 104857600}]
     for: 10m
+    worsened-by-restart: none
     summary: "the database of {member} is fragmented"
     description: "The share of the database file that is in use is below {threshold}. Unused pages count towards the quota."
   file-descriptors-low:
@@ -255,6 +259,7 @@ rules:
     value: {ratio: [open-fds, max-fds]}
     above: 0.8
     for: {warning: 5m, page: 15m}
+    worsened-by-restart: none
     summary: "{member} is running out of file descriptors"
     description: "The share of the file descriptor limit that is in use is above {threshold}. etcd stops accepting clients 150 below the limit."
     remedy: "Find the client that leaks connections with `ss -tn` on {host}, or raise LimitNOFILE for etcd."
@@ -266,5 +271,6 @@ rules:
     above: 0.5
     when: [{value: {rate: cpu-seconds, window: 15s}, above: 0.1}, {value: fsync-mean-seconds, below: 0.02}]
     for: {warning: 3s, clear-after: 10s}
+    worsened-by-restart: none
     summary: "{member} is busy with slow requests"
     description: "More than {threshold} requests a second take over 100 ms, although the disk is fast."

@@ -323,6 +323,7 @@ rules:
     value: {ratio: [{rate: storage-write-seconds, window: 5m}, {rate: storage-writes, window: 5m}]}
     above: 2s
     for: 5m
+    worsened-by-restart: none
     summary: Object storage writes from {member} are slow
     description: The mean duration of a chunk write is above {threshold} s. A synchronous write times out after 10 s.
   object-storage-reads-failing:
@@ -362,6 +363,7 @@ rules:
     value: {ratio: [{rate: election-seconds, window: 5m}, {rate: timed-elections, window: 5m}]}
     above: 10s
     when: elector
+    worsened-by-restart: none
     summary: Primary elections on {member} are slow
     description: An election took more than {threshold} seconds on average over the last 5 minutes.
   registration-slow:
@@ -369,6 +371,7 @@ rules:
     value: registration-seconds
     above: 10s
     when: [{value: uptime, below: 10m}]
+    worsened-by-restart: none
     summary: "{member} was slow to register with the Elector"
     description: Registration took more than {threshold} seconds when the node started.
   registration-retrying:
@@ -391,6 +394,7 @@ rules:
     value: database-rebuilds
     above: 0
     when: [{value: rebuild-age, below: 1m}]
+    worsened-by-restart: none
     summary: "{member} rebuilt its local database"
     description: The node discarded its database at startup and loaded it again from object storage.
 
@@ -401,12 +405,14 @@ rules:
     value: {rate: compaction-errors, window: 10m}
     above: 0
     for: 15m
+    worsened-by-restart: none
     summary: Compaction keeps failing
     description: Nodes repeatedly reject the Primary's compaction notice.
   compaction-slow:
     concern: raft
     value: {ratio: [{rate: compaction-seconds, window: 15m}, {rate: compactions, window: 15m}]}
     above: 30s
+    worsened-by-restart: none
     summary: Compaction is slow on {member}
     description: Local compaction took more than {threshold} seconds on average over the last 15 minutes.
   # The minimum watch revision is 0 on a node that never had a watch.
@@ -416,6 +422,7 @@ rules:
     above: 10000
     when: [watches, watch-revision]
     for: 30m
+    worsened-by-restart: none
     summary: A watch on {member} is holding back compaction
     description: The oldest watch is more than {threshold} revisions behind the committed revision.
   snapshot-failing:
@@ -423,6 +430,7 @@ rules:
     scope: leader
     value: {rate: snapshot-errors, window: 30m}
     above: 0.001
+    worsened-by-restart: none
     summary: Snapshot creation keeps failing
     description: Without a recent snapshot, new nodes take longer to load.
   # By default a snapshot is due after 10,000 records, which is 0.12 per second for a day.
@@ -433,6 +441,7 @@ rules:
     above: 24h
     when: [{value: {rate: commit-index, window: 24h}, above: 0.12}]
     for: 10m
+    worsened-by-restart: none
     summary: The latest snapshot is stale
     description: No snapshot has been created for more than {threshold} seconds although enough records were written.
 
@@ -457,13 +466,11 @@ rules:
     value: {ratio: [{rate: request-seconds, window: 1m}, {rate: requests, window: 1m}]}
     above: 1s
     for: 5m
+    worsened-by-restart: none
     summary: Client requests to {member} are slow
     description: The mean request duration is above {threshold} s.
 
 restart-advice:
-  ignore:
-    [quorum-writes-lost, local-db-rebuilt, registration-slow, compaction-blocked, compaction-failing, compaction-slow, snapshot-stale,
-     snapshot-failing, client-requests-slow, object-storage-slow, primary-election-slow]
   refuse:
     - signal: consecutive-storage-errors
       of: any

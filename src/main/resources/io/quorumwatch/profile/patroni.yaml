@@ -136,8 +136,6 @@ charts:
   wal: {title: WAL bytes per second, rate: commit-index}
 
 restart-advice:
-  # The settings below decide which restarts strict mode allows.
-  ignore: [failover-paused, sync-standby-missing]
   settings:
     can-lead: "the replicas' tags nofailover and failover_priority, their watchdog, and synchronous_mode in /config"
     confirmations-needed: synchronous_mode_strict in /config
@@ -240,6 +238,8 @@ rules:
     # Patroni chooses another standby within loop_wait.
     for: {warning: 12s, page: 25s, clear-after: 5s}
     availability: not_ready
+    # The settings under restart-advice decide which restarts strict mode allows.
+    worsened-by-restart: none
     summary: commits are blocked, because there is no synchronous standby
     description: With synchronous_mode_strict, every commit waits until a standby confirms it.
     blind-spot: Allow the agent to request /config, which has synchronous_mode_strict. Patroni cannot serve it without the DCS.
@@ -274,6 +274,7 @@ rules:
     value: {difference: [commit-index, replayed-position]}
     above: raft-lag-entries
     for: 5m
+    worsened-by-restart: peer
     summary: "{member} is slow to replay WAL"
     description: More than {threshold} bytes have been received but not replayed. Queries see old data, and a promotion would take longer.
     remedy: >-
@@ -298,6 +299,7 @@ rules:
     value: paused
     above: 0
     for: 1h
+    worsened-by-restart: none
     summary: automatic failover is paused
     description: The cluster is in maintenance mode, so no replica would replace a failed primary.
     remedy: Run `patronictl resume` when the maintenance is finished.

@@ -4,9 +4,6 @@ extends: base
 charts:
   lag: {title: Entries behind the leader, computed: lag}
 
-restart-advice:
-  ignore: [voter-unwatched]
-
 conditions:
   leader-absent: on
   leader-multiple: on

@@ -123,7 +123,6 @@ charts:
   commits: {title: Entries committed per second, rate: commit-index}
 
 restart-advice:
-  ignore: [file-descriptors-low, token-expiring]
   warn: [{message: "{member} comes back sealed, unless it has auto-unseal."}]
 
 conditions:
@@ -257,6 +256,7 @@ rules:
     above: 64
     when: in-group
     for: 5m
+    worsened-by-restart: peer
     summary: "{member} is slow to apply committed entries"
     description: More than {threshold} batches of entries are waiting to be applied.
     remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).
@@ -266,6 +266,7 @@ rules:
     value: {ratio: [token-ttl, token-lifetime]}
     below: 0.1
     blind-spot: none
+    worsened-by-restart: none
     summary: the agent's Vault token expires soon or has expired
     description: Without a valid token, the agent cannot read the member list or check writes.
     remedy: Write a new token to the agent's token file, or let Vault Agent keep that file fresh.
@@ -273,6 +274,7 @@ rules:
     value: {ratio: [open-fds, max-fds]}
     above: 0.8
     for: {warning: 5m, page: 15m}
+    worsened-by-restart: none
     summary: "{member} is running out of file descriptors"
     description: The share of the file descriptor limit that is in use is above {threshold}.
     remedy: Find the client that leaks connections with `ss -tn` on {host}, or raise LimitNOFILE for Vault.

@@ -79,6 +79,7 @@ rules:
   participants-low:
     concern: round
     for: {warning: 2m, clear-after: 1m}
+    worsened-by-restart: none
     summary: Rounds have far fewer participants than usual
     description: >-
       The median of the last 11 rounds is far below that of the last hour, which shrinks the anonymity set. A lasting level becomes the
@@ -96,7 +97,6 @@ rules:
       set the parameter committee-size. If nobody added one, keep the logs and escalate this as a security incident: it has the committee's secret.
 
 restart-advice:
-  ignore: [participants-low]
   # Each group has its own leader, and no round finalizes, until the last server has restarted.
   repair:
     - cause: settings-changing

@@ -43,9 +43,6 @@ group-signals:
 limits:
   # A chain counts as busy after this many blocks without a pause of three poll intervals.
   busy-blocks: {default: 25}
-restart-advice:
-  # These are pending on a healthy chain, and a restart loses no batch.
-  ignore: [batches-uncommitted, batches-unproven, batches-unexecuted]
 conditions:
   crash-loop: on
   member-booting:
@@ -136,6 +133,8 @@ rules:
     roles: [external]
     for: {warning: 1h, clear-after: 30s}
     keep-firing: true
+    # The three batch conditions are pending on a healthy chain, and a restart loses no batch.
+    worsened-by-restart: none
     summary: "{member} sees sealed batches that are not committed to L1"
     description: "Sealed batches are waiting, and the last committed batch does not advance."
     blind-spot: &no-batches "The health check has no L1 batch numbers. Check that the node runs its core component."
@@ -146,6 +145,7 @@ rules:
     roles: [external]
     for: {warning: 6h, clear-after: 30s}
     keep-firing: true
+    worsened-by-restart: none
     summary: "{member} sees committed batches that are not proven on L1"
     description: "Committed batches are waiting, and the last proven batch does not advance."
     blind-spot: *no-batches
@@ -156,6 +156,7 @@ rules:
     roles: [external]
     for: {warning: 24h, clear-after: 30s}
     keep-firing: true
+    worsened-by-restart: none
     summary: "{member} sees proven batches that are not executed on L1"
     description: "Proven batches are waiting, and the last executed batch does not advance. Withdrawals cannot be finalized."
     blind-spot: *no-batches

@@ -86,7 +86,6 @@ charts:
   commits: {title: Transactions per second, rate: commit-index}
 
 restart-advice:
-  ignore: [file-descriptors-low, connections-rejected]
   settings: {followers: synced_followers in /commands/monitor}
 
 conditions:
@@ -139,6 +138,7 @@ rules:
     above: 0
     # Longer than the window, so that one burst raises nothing.
     for: 20s
+    worsened-by-restart: none
     summary: "{member} rejects client connections"
     description: An address has reached maxClientCnxns, or the server has reached maxCnxns or its connection throttle.
     remedy: >-
@@ -150,6 +150,7 @@ rules:
     value: {ratio: [open-fds, max-fds]}
     above: 0.8
     for: {warning: 5m, page: 15m}
+    worsened-by-restart: none
     summary: "{member} is running out of file descriptors"
     description: The share of the file descriptor limit that is in use is above {threshold}.
     remedy: Find the client that leaks connections in /commands/connections on the AdminServer of {member}, or raise LimitNOFILE.

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 /** No restart is approved against what the members themselves report. */
 public final class ApprovalPromise {
 
-    private static final Pattern END =
-            Pattern.compile("(?i)this ends|until| first\\b|\\b(run `|check its|give each|set the)");
+    private static final Pattern END = Pattern.compile(
+            "(?i)this ends|until| first\\b|\\b(run `|check its|give each|set the|retry after|restore any)");
 
     private ApprovalPromise() {}
 

@@ -31,11 +31,15 @@ final class RefusalEnd {
             case NOT_SERVING -> "This ends when service is confirmed again" + see(plan);
             case CERTIFICATE_EXPIRED ->
                 "This ends when the member presents a valid one. If that takes a restart, renew the certificates of all members before it.";
-            case NO_SUCCESSOR -> "This ends when a successor is ready.";
-            case NEEDED_TO_COMMIT ->
-                "This ends when another member can confirm commits, or fewer confirmations are required.";
-            case SETTING_UNKNOWN -> "This ends when the agent can read it; see `quorumwatch check --live`.";
-            case AMBIGUOUS_ADDRESS, MEMBERSHIP_UNKNOWN, PROFILE_CONSTRAINT, RESERVED, UNSTABLE, MAY_BE_RUNNING -> "";
+            case NO_SUCCESSOR,
+                    NEEDED_TO_COMMIT,
+                    SETTING_UNKNOWN,
+                    AMBIGUOUS_ADDRESS,
+                    MEMBERSHIP_UNKNOWN,
+                    PROFILE_CONSTRAINT,
+                    RESERVED,
+                    UNSTABLE,
+                    MAY_BE_RUNNING -> "";
             case NO_VOTE, ALREADY_DOWN, TOLERATED, REPAIRS_MEMBER, ALREADY_FAILING, RECOMMENDED -> "";
         };
     }

@@ -205,8 +205,7 @@ final class RestartCheck {
                 .map(obstacle -> advice(
                         obstacle.reason(),
                         names(obstacle.members(), member -> true),
-                        state.plan().text().render(obstacle.explanation(), target.name()) + " "
-                                + RefusalEnd.of(obstacle.reason(), state.plan())));
+                        state.plan().text().render(obstacle.explanation(), target.name())));
     }
 
     private List<String> warnings() {

@@ -46,8 +46,8 @@ record RestartSuccession(
                     .or(() -> Optional.of(new Obstacle(
                             Reason.NO_SUCCESSOR,
                             remaining,
-                            "No serving {term:follower} is eligible to take over from {member}."
-                                    + hint(Signal.CAN_LEAD))));
+                            "No serving {term:follower} is eligible to take over from {member}." + hint(Signal.CAN_LEAD)
+                                    + " This ends when a successor is ready.")));
         }
         return checkCommits(remaining.stream()
                         .filter(member -> !member.signals().isFalse(Signal.CAN_LEAD))
@@ -118,12 +118,17 @@ record RestartSuccession(
                 .filter(member -> !possibleLeaders.equals(List.of(member)))
                 .toList();
         return unknown(Signal.CAN_CONFIRM, followers)
-                .or(() -> Optional.of(new Obstacle(
-                        Reason.NEEDED_TO_COMMIT,
-                        List.of(target),
-                        "Writes would stop without {member}: each commit needs the confirmation of " + needed
-                                + (needed == 1 ? " {term:follower}" : " {term:followers}") + ", and " + confirming
-                                + " would remain." + hint(Signal.CONFIRMATIONS_NEEDED))));
+                .or(
+                        () -> Optional.of(
+                                new Obstacle(
+                                        Reason.NEEDED_TO_COMMIT,
+                                        List.of(target),
+                                        "Writes would stop without {member}: each commit needs the confirmation of "
+                                                + needed
+                                                + (needed == 1 ? " {term:follower}" : " {term:followers}") + ", and "
+                                                + confirming
+                                                + " would remain." + hint(Signal.CONFIRMATIONS_NEEDED)
+                                                + " This ends when another member can confirm commits, or fewer confirmations are required.")));
     }
 
     private boolean isProven(ObservedMember member, Signal ability) {
@@ -140,7 +145,8 @@ record RestartSuccession(
                         Reason.SETTING_UNKNOWN,
                         lacking,
                         "Cannot read " + settings.get(signal)
-                                + ", which decides whether writes continue without {member}."));
+                                + ", which decides whether writes continue without {member}."
+                                + " This ends when the agent can read it; see `quorumwatch check --live`."));
     }
 
     private String hint(Signal signal) {

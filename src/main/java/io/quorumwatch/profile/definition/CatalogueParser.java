@@ -261,7 +261,10 @@ final class CatalogueParser {
                 rule != null || node.has("needs") ? needs : base.needs(),
                 rule,
                 node.has("second-opinion") ? node.get("second-opinion").flag() : base.secondOpinion(),
-                node.get("worsened-by-restart").oneOf(List.of(WorsenedByRestart.values()), base.worsenedByRestart()));
+                node.get("worsened-by-restart")
+                        .oneOf(
+                                List.of(WorsenedByRestart.values()),
+                                entries.getOrDefault(base.spec().key(), base).worsenedByRestart()));
     }
 
     private String template(ProfileNode node, @Nullable ThresholdRule rule) {

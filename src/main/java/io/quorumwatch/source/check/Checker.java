@@ -204,7 +204,8 @@ public final class Checker {
         if (cause == null) {
             return Future.succeededFuture(result);
         }
-        return OwnCertificates.explain(shared.vertx(), 
+        return OwnCertificates.explain(
+                        shared.vertx(),
                         cause,
                         shared.files(),
                         target.access(),

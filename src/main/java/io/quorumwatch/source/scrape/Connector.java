@@ -66,7 +66,7 @@ final class Connector {
     }
 
     private final Vertx vertx;
-private final HttpClientAgent client;
+    private final HttpClientAgent client;
     private final MemberAddresses addresses;
     final AccessFiles access;
     final Requests requests;
@@ -78,7 +78,7 @@ private final HttpClientAgent client;
      * @param timeout the deadline of a look; no attempt to connect goes on for longer
      */
     Connector(Vertx vertx, Duration timeout, ScrapeSettings settings) {
-this.vertx = vertx;
+        this.vertx = vertx;
         this.timeout = timeout;
         this.settings = settings;
         this.accept = ACCEPT;

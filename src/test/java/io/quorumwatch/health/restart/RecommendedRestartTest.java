@@ -57,6 +57,12 @@ class RecommendedRestartTest {
     }
 
     @Test
+    void aRuleThatReplacesAnInheritedOneKeepsItsDeclaration() {
+        assertThat(advice("server-3", List.of(), firing("database-fragmented")).safe())
+                .isTrue();
+    }
+
+    @Test
     void anInvalidDeclarationListsTheValidOnes() {
         assertThatThrownBy(() -> declare("worsened-by-restart: false"))
                 .hasMessageContainingAll("worsened-by-restart", "any", "peer", "none");
@@ -136,6 +142,7 @@ class RecommendedRestartTest {
         UserProfile.File file = new UserProfile.File(Path.of("mine.yaml"), """
                 extends: etcd
                 rules:
+                  database-fragmented: {value: proposals-pending, above: 9}
                   leak:
                     value: proposals-pending
                     above: 9
