@@ -31,6 +31,9 @@ final class MemberFetcher {
 
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
+    /** For a background request that got no response. Client checks may be waiting for a port that only it can supply. */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+
     /** A scrape, and what it cost. */
     record Result(Look scrape, long bytes, Duration took) {}
 
@@ -216,8 +219,10 @@ final class MemberFetcher {
         }
 
         void repeatIfDue(Duration interval, boolean extra) {
+            boolean unanswered = latest != null && latest.status() == 0;
+            Duration delay = unanswered ? Collections.min(List.of(interval, RETRY_DELAY)) : interval;
             // Scrapes do not start at exact intervals.
-            boolean elapsed = shared.clock().nanos() - sentNanos >= interval.toNanos() * 9 / 10;
+            boolean elapsed = shared.clock().nanos() - sentNanos >= delay.toNanos() * 9 / 10;
             if (background.isComplete() && (elapsed || refreshRequested || latest == null)) {
                 Duration timeout =
                         Collections.max(List.of(interval, shared.cluster().scrapeTimeout()));

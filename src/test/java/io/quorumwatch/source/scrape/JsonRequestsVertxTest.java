@@ -178,6 +178,22 @@ class JsonRequestsVertxTest {
     }
 
     @Test
+    void aBackgroundRequestThatTimedOutIsRetriedBeforeItsInterval() throws Exception {
+        // The response takes longer than a scrape may.
+        int port = server(response ->
+                vertx.setTimer(800, timer -> replying(200, "{\"index\": 12}").accept(response)));
+        String profile =
+                "pages: {format: none}\nrequests: {self: {path: /self}, other: {path: /other, every: 5m}}\n" + SIGNALS;
+        scrape(profile + "  bonds: [{request: other, field: /index}]\n", "http://127.0.0.1:" + port, "200ms");
+        double bonds = Double.NaN;
+        for (int scrapes = 0; scrapes < 200 && Double.isNaN(bonds); scrapes++) {
+            bonds = next().signals().get(Signal.BONDS);
+        }
+
+        assertThat(bonds).isEqualTo(12);
+    }
+
+    @Test
     void scrapesGoOnWhileABackgroundRequestBlocks() throws Exception {
         String profile =
                 "pages: {format: none}\nrequests: {self: {path: /self}, other: {path: /other, every: 5m}}\n" + SIGNALS;
