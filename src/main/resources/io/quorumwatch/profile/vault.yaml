@@ -3,7 +3,8 @@
 extends: raft
 topology: leader
 # Readiness: an unsealed node is usable while requests through it reach a working leader, even if its own log lags.
-capabilities: [forwards-to-leader]
+# Despite its name, raft_committed_index is the last entry in the node's log.
+capabilities: [forwards-to-leader, uncommitted-index]
 terminology: {member: node, leader: Vault leader, follower: standby}
 roles: {all: [member, learner], default: member, voters: [member], in-group: [member, learner]}
 deriver: {name: vault}

@@ -51,9 +51,9 @@ final class Falls {
         last.keySet().retainAll(members);
     }
 
-    void read(MemberReading reading) {
+    void read(MemberReading reading, Signal committed) {
         String member = reading.member();
-        double index = reading.signals().get(Signal.COMMIT_INDEX);
+        double index = reading.signals().get(committed);
         if (reading.restarted()) {
             last.remove(member);
             falls.remove(member);

@@ -81,7 +81,8 @@ final class RewritePart implements RaftRules.Part {
         if (!reading.seen()) {
             return;
         }
-        falls.read(reading);
+        // A former leader discards the entries that it could not commit, which loses nothing.
+        falls.read(reading, plan.catalogue().has("uncommitted-index") ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX);
         MemberView leader = view.singleLeader(reading.answeredAt());
         if (leader == null || !leader.name().equals(leading)) {
             leading = leader == null ? null : leader.name();
