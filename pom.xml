@@ -39,6 +39,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <headlong.version>13.3.1</headlong.version>
+    <protobuf.version>3.25.5</protobuf.version>
     <smithy.version>1.74.1</smithy.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -196,6 +197,12 @@
       <groupId>software.amazon.smithy</groupId>
       <artifactId>smithy-jmespath</artifactId>
       <version>${smithy.version}</version>
+    </dependency>
+    <!-- For etcd's gRPC API. Error Prone shares the test class path and is built for 3.25. -->
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+      <version>${protobuf.version}</version>
     </dependency>
     <!-- For its Keccak hash alone, which the JDK has not. -->
     <dependency>

@@ -112,7 +112,7 @@ final class ClusterReader {
         if (!discovers) {
             // A rejected TLS setting makes HOST:PORT default to HTTP, which is not a second mistake.
             // Client checks use it for a secure client port, whatever the scrapes use.
-            if (accessValid && parameters.number("secure-client-port", 0) == 0) {
+            if (accessValid && parameters.number("secure-client-port", 0) == 0 && parameters.grpcPort() == 0) {
                 checkTls(section.find("tls", "tls-config"), members);
             }
             if (profile != null) {

@@ -15,6 +15,9 @@ public record Parameters(Map<String, Object> values) {
 
     static final String COMMITTEE_SIZE = "committee-size";
 
+    /** The port of a gRPC API that is served apart from the metrics. */
+    public static final String GRPC_PORT = "grpc-port";
+
     public static final Parameters NONE = new Parameters(Map.of());
 
     public Parameters {
@@ -46,6 +49,11 @@ public record Parameters(Map<String, Object> values) {
     /** How many members have a vote: the given number of those that are known, unless another is configured. */
     public int committeeSize(int known) {
         return Math.toIntExact(number(COMMITTEE_SIZE, known));
+    }
+
+    /** The value of {@link #GRPC_PORT}; 0 if there is none. */
+    public int grpcPort() {
+        return (int) number(GRPC_PORT, 0);
     }
 
     /** The text, or null when it is absent. */

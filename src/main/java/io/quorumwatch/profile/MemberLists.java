@@ -12,10 +12,10 @@ import io.quorumwatch.source.discovery.MemberReport.Listed;
 import io.quorumwatch.source.discovery.MemberTerms;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.ProbePlan;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Reads a cluster's own member list from its scrapes, for discovery. */
 public final class MemberLists {
@@ -25,29 +25,27 @@ public final class MemberLists {
     /** What discovery needs of the cluster's profile. */
     public static MemberTerms terms(Profiles profiles, ClusterConfig cluster) {
         Profile profile = profiles.profile(cluster);
-        ProbePlan.MemberList probed = profiles.readerFor(cluster).probes().memberList();
+        ProbePlan probes = profiles.readerFor(cluster).probes();
         var terms = profile.terms();
         return new MemberTerms(
                 terms.roles(),
                 terms.defaultRole(),
                 terms.pages().path(),
                 profile.voters(),
-                (scrape, reading) -> reading.seen() ? report(profile, probed, scrape, reading) : MemberReport.DOWN);
+                (scrape, reading) -> reading.seen() ? report(profile, probes, scrape, reading) : MemberReport.DOWN);
     }
 
     static boolean hasTable(Profile profile) {
         return profile.json().peers().stream().anyMatch(PeerTable::listsMembers);
     }
 
-    private static MemberReport report(
-            Profile profile, ProbePlan.@Nullable MemberList probed, Look scrape, MemberReading reading) {
+    private static MemberReport report(Profile profile, ProbePlan probes, Look scrape, MemberReading reading) {
         boolean leads = reading.signals().isTrue(Signal.LEADS);
         List<Peer> peers = Objects.requireNonNullElse(reading.status().members(), List.of());
-        Map<String, List<String>> urls = probed != null && scrape.probe() != null
-                ? probed.urls(scrape.probe())
-                : PeerUrls.of(
-                        PeerRows.addresses(profile, scrape),
-                        Objects.requireNonNull(scrape.member().metrics()));
+        URI scraped = Objects.requireNonNull(scrape.member().metrics());
+        Map<String, List<String>> urls = probes.memberList() != null && scrape.probe() != null
+                ? probes.memberUrls(scrape.probe(), scraped)
+                : PeerUrls.of(PeerRows.addresses(profile, scrape), scraped);
         if (!leads && hasTable(profile)) {
             // A follower's reading repeats the list of the last watched leader, and the present one may not be watched
             // yet.

@@ -15,6 +15,8 @@ parameters:
   election-timeout: {type: duration, default: 2s}
   # Members with a vote; those that are configured when absent.
   committee-size: {type: number}
+  # The client port, if the members' URLs serve only metrics. Probes and the write check then use gRPC there.
+  grpc-port: {type: number}
 
 checks:
   # The put is in the branch that never runs. The transaction still goes through Raft, needs write permission and fails
@@ -28,7 +30,7 @@ checks:
     failed: [too many requests, no leader, request timed out, context deadline exceeded, corrupt cluster]
     denied: [authentication failed, user name is empty, authentication handshake failed]
     skipped: [not supported for learner]
-    hint: it needs a client URL and write permission on the key quorumwatch/write-check
+    hint: it needs a client URL or grpc-port, and write permission on the key quorumwatch/write-check
 
 group-signals:
   leads:

@@ -23,10 +23,12 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -71,6 +73,12 @@ public final class InitCommand implements Callable<Integer> {
             description = "Send the credentials to the addresses in the cluster's member list without asking")
     private boolean trustMemberList;
 
+    @Option(
+            names = "--grpc-port",
+            paramLabel = "PORT",
+            description = "Client port, if the URLs serve only metrics; default: detected for the usual ports")
+    private int grpcPort;
+
     @Mixin
     private AccessOptions access = new AccessOptions();
 
@@ -86,14 +94,24 @@ public final class InitCommand implements Callable<Integer> {
         List<MemberConfig> given = members(config);
         try (OneShotScraper scraper = new OneShotScraper()) {
             ProfileDetector detector = ProfileDetector.run(scraper, given);
-            List<MemberConfig> failed = given.stream()
-                    .filter(member -> detector.detection(member) == null)
-                    .toList();
+            GrpcPorts ports = new GrpcPorts(scraper);
+            List<Detection> detected = new ArrayList<>();
+            List<MemberConfig> failed = new ArrayList<>();
+            for (MemberConfig member : given) {
+                Optional.ofNullable(detector.detection(member))
+                        .or(() -> ports.recognize(detector.firstScrape(member)).flatMap(ports::findMetrics))
+                        .ifPresentOrElse(detected::add, () -> failed.add(member));
+            }
             MemberFinder finder = new MemberFinder(scraper, access.hasCredentials(), this::approve);
             Map<String, List<Member>> clusters = new LinkedHashMap<>();
-            byProfile(given, detector)
-                    .forEach((profile, detections) ->
-                            clusters.put(profile, finder.complete(detections, failed, sharedAccess(given))));
+            Map<String, Integer> grpcPorts = new HashMap<>();
+            byProfile(detected).forEach((profile, detections) -> {
+                int port = grpcPort == 0
+                        ? ports.findGrpcPort(detections.get(0), sharedAccess(given))
+                        : givenGrpcPort(profile);
+                grpcPorts.put(profile, port);
+                clusters.put(profile, finder.complete(detections, failed, sharedAccess(given), port));
+            });
             int code = ExitCode.OK;
             for (MemberConfig member : failed) {
                 if (!finder.isListed(member)) {
@@ -103,10 +121,17 @@ public final class InitCommand implements Callable<Integer> {
             }
             // A configuration with only some of the members would have the wrong quorum.
             if (code == ExitCode.OK) {
-                print(config, clusters, finder.warnings());
+                print(config, clusters, grpcPorts, finder.warnings());
             }
             return code;
         }
+    }
+
+    private int givenGrpcPort(String profile) {
+        if (GrpcPorts.layout(profile) == null) {
+            throw CommandFailure.usage("--grpc-port does not apply to the " + profile + " profile");
+        }
+        return grpcPort;
     }
 
     /** An HTTP member drops the TLS options, which the HTTPS members need. */
@@ -117,15 +142,11 @@ public final class InitCommand implements Callable<Integer> {
                 .orElseThrow();
     }
 
-    private static Map<String, List<Detection>> byProfile(List<MemberConfig> given, ProfileDetector detector) {
-        List<Detection> detections = given.stream()
-                .map(detector::detection)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
+    private static Map<String, List<Detection>> byProfile(List<Detection> detections) {
         Set<String> profiles =
                 detections.stream().map(each -> each.match().profile()).collect(Collectors.toSet());
         return detections.stream()
+                .distinct()
                 .map(each -> new Detection(each.match().among(profiles), each.url()))
                 .collect(
                         Collectors.groupingBy(each -> each.match().profile(), LinkedHashMap::new, Collectors.toList()));
@@ -144,8 +165,12 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private void print(StarterConfig config, Map<String, List<Member>> clusters, List<String> warnings) {
-        config.render(clusters, warnings).lines().forEach(console.out()::println);
+    private void print(
+            StarterConfig config,
+            Map<String, List<Member>> clusters,
+            Map<String, Integer> grpcPorts,
+            List<String> warnings) {
+        config.render(clusters, grpcPorts, warnings).lines().forEach(console.out()::println);
         warnings.forEach(this::warn);
         if (clusters.values().stream()
                 .flatMap(List::stream)
@@ -165,7 +190,7 @@ public final class InitCommand implements Callable<Integer> {
                 .toList();
         try {
             List<MemberConfig> members = ConfigLoader.parse(
-                            config.draft(separate), Path.of("init"), config.vocabulary())
+                            config.draft(separate, grpcPort), Path.of("init"), config.vocabulary())
                     .clusters()
                     .get(0)
                     .members();
@@ -194,10 +219,18 @@ public final class InitCommand implements Callable<Integer> {
             default -> "--" + key;
         };
         String allowed = problem.allowed().replace("for members, use basic-auth", "use --username and --password-file");
+        if (key.equals("tls")) {
+            allowed += ", or --grpc-port";
+        }
         return new ConfigProblem(argument, 0, "", problem.found(), allowed, problem.nearest()).oneLine();
     }
 
     private static String explain(OneShotScraper scraper, ProfileDetector detector, MemberConfig member) {
+        Optional<GrpcPorts.GrpcOnly> grpc = new GrpcPorts(scraper).recognize(detector.firstScrape(member));
+        if (grpc.isPresent()) {
+            return grpc.get().describe() + "; give the metrics URL and --grpc-port "
+                    + grpc.get().port();
+        }
         for (String profile : ProfileMatch.declarative()) {
             Look failed = detector.scrape(member, profile);
             String hint = SetupAdvice.hint(scraper, Profiles.load().profile(profile), failed);

@@ -11,14 +11,18 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.JsonSources;
 import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.ProbePlan;
+import io.quorumwatch.source.scrape.ProbePlan.Listener;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -35,6 +39,7 @@ final class MemberFinder {
     private final boolean hasCredentials;
     private final List<String> warnings = new ArrayList<>();
     private final List<ListedMember> listed = new ArrayList<>();
+    private final Set<String> grpcAddresses = new HashSet<>();
 
     /** @param approval receives the listed addresses before any is contacted, and throws to prevent it */
     MemberFinder(OneShotScraper scraper, boolean hasCredentials, Consumer<List<URI>> approval) {
@@ -50,7 +55,8 @@ final class MemberFinder {
 
     /** Whether a member list had this member's address. */
     boolean isListed(MemberConfig member) {
-        return listed.stream().anyMatch(entry -> entry.isAt(member));
+        return listed.stream().anyMatch(entry -> entry.isAt(member))
+                || grpcAddresses.contains(UrlHost.memberName(url(member)));
     }
 
     /**
@@ -58,11 +64,12 @@ final class MemberFinder {
      *
      * @param given detected members of one profile
      * @param failed given members that were not detected
+     * @param grpcPort where to request the list; 0 for the members' own URLs
      */
-    List<Member> complete(List<Detection> given, List<MemberConfig> failed, Access access) {
+    List<Member> complete(List<Detection> given, List<MemberConfig> failed, Access access, int grpcPort) {
         String profile = given.get(0).match().profile();
         ClusterConfig cluster =
-                cluster(profile, given.stream().map(Detection::url).toList(), access);
+                cluster(profile, given.stream().map(Detection::url).toList(), access, grpcPort);
         JsonSources json = Profiles.load().profile(profile).json();
         if (json.peers().isEmpty()
                 && Profiles.load().readerFor(cluster).probes().memberList() == null) {
@@ -71,6 +78,10 @@ final class MemberFinder {
         List<Observation> observed = observe(cluster, new HashMap<>());
         List<ListedMember> list = ListedMember.of(observed);
         listed.addAll(list);
+        if (grpcPort != 0) {
+            Listener grpc = new Listener("https", grpcPort);
+            list.forEach(entry -> entry.urls().forEach(url -> grpcAddresses.add(UrlHost.memberName(grpc.on(url)))));
+        }
         if (list.isEmpty()) {
             MemberCoverage.warnings(profile, observed, failed, null).forEach(warning -> warnings.add(warning.text()));
             if (!warnings.isEmpty()
@@ -118,7 +129,8 @@ final class MemberFinder {
                         .noneMatch(member -> ListedMember.sameOrigin(url, url(member))))
                 .toList());
         Map<URI, String> errors = new HashMap<>();
-        List<Observation> reached = observe(cluster(profile, urls, access), errors);
+        List<Observation> reached =
+                observe(cluster(profile, urls, access, given.parameters().grpcPort()), errors);
         List<Member> members = new ArrayList<>();
         for (ListedMember entry : list) {
             Optional<URI> confirmed = find(entry, reached).or(() -> find(entry, observed));
@@ -137,6 +149,10 @@ final class MemberFinder {
                 warnings.add(entry.label() + " is left out because " + whyUnusable(entry)
                         + "; add it with a URL that reaches it");
             }
+        }
+        ProbePlan.GrpcLayout layout = GrpcPorts.layout(profile);
+        if (layout != null && given.parameters().grpcPort() != 0 && !errors.isEmpty()) {
+            warnings.add(layout.advice());
         }
         return members;
     }
@@ -177,11 +193,11 @@ final class MemberFinder {
         return scraper.observe(cluster, scrapes);
     }
 
-    private static ClusterConfig cluster(String profile, List<URI> urls, Access access) {
+    private static ClusterConfig cluster(String profile, List<URI> urls, Access access, int grpcPort) {
         String role = Profiles.load().profile(profile).terms().defaultRole();
         List<MemberConfig> members = new ArrayList<>();
         urls.forEach(url -> members.add(new MemberConfig("m" + members.size(), role, url, access, null)));
-        return ProfileDetector.cluster(profile, members);
+        return ProfileDetector.cluster(profile, members, grpcPort);
     }
 
     private static Optional<URI> find(ListedMember entry, List<Observation> observed) {

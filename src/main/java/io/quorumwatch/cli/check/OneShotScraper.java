@@ -203,15 +203,28 @@ final class OneShotScraper implements AutoCloseable {
                 .toList();
         List<Observation> observations = new ArrayList<>();
         for (int i = 0; i < scrapes.size(); i++) {
-            ProbeResult result = AgentRun.await(
-                    probes.get(i),
-                    // The request, a login and the request again.
-                    ClusterChecks.LIST_TIMEOUT.multipliedBy(3).plus(SLACK),
-                    failure -> CommandFailure.failed("cannot request the member list: " + failure));
+            ProbeResult result = awaitList(probes.get(i));
             Look scrape = scrapes.get(i).withProbe(result);
-            observations.add(new Observation(scrape.member(), reader.read(scrape), list.urls(result)));
+            URI url = Objects.requireNonNull(scrape.member().metrics());
+            observations.add(new Observation(
+                    scrape.member(), reader.read(scrape), reader.probes().memberUrls(result, url)));
         }
         return observations;
+    }
+
+    /** Requests the member list from the first member of a cluster whose probes have one. */
+    ProbeResult listMembers(ClusterConfig cluster) {
+        LookReader reader = Profiles.load().readerFor(cluster);
+        ProbePlan.MemberList list = Objects.requireNonNull(reader.probes().memberList());
+        return awaitList(checks(cluster, reader).listMembers(cluster.members().get(0), list));
+    }
+
+    private static ProbeResult awaitList(Future<ProbeResult> probe) {
+        return AgentRun.await(
+                probe,
+                // The request, a login and the request again.
+                ClusterChecks.LIST_TIMEOUT.multipliedBy(3).plus(SLACK),
+                failure -> CommandFailure.failed("cannot request the member list: " + failure));
     }
 
     /** Where the member list is not found, the agent relies on the other requests of the probe, so those are tested too. */

@@ -62,11 +62,27 @@ final class ProfileDetector {
         return detector;
     }
 
+    /** Tries only the format and default path of one profile. */
+    static @Nullable Detection runOnly(OneShotScraper scraper, MemberConfig member, String profile) {
+        ProfileDetector detector = new ProfileDetector(scraper);
+        detector.attempt(List.of(member), profile, path -> "");
+        return detector.detection(member);
+    }
+
     /** A cluster with the profile's defaults and a generous timeout. */
     static ClusterConfig cluster(String profile, List<MemberConfig> members) {
-        Parameters defaults =
-                new Parameters(Profiles.load().profile(profile).terms().defaults());
-        return new ClusterConfig(profile, profile, TIMEOUT, TIMEOUT, false, defaults, Map.of(), members, null);
+        return cluster(profile, members, 0);
+    }
+
+    /** The same with a gRPC port, unless that is 0. */
+    static ClusterConfig cluster(String profile, List<MemberConfig> members, int grpcPort) {
+        Map<String, Object> values =
+                new HashMap<>(Profiles.load().profile(profile).terms().defaults());
+        if (grpcPort != 0) {
+            values.put(Parameters.GRPC_PORT, (long) grpcPort);
+        }
+        return new ClusterConfig(
+                profile, profile, TIMEOUT, TIMEOUT, false, new Parameters(values), Map.of(), members, null);
     }
 
     /** Whether a scrape with this outcome reached a server on which another path or format may work. */

@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -159,7 +160,7 @@ final class ScrapedLook {
         if (look.failure() != null) {
             String hint = SetupAdvice.isNameMismatch(look)
                     ? "set server-name to a name in the certificate"
-                    : SetupAdvice.hint(scraper, profile, look);
+                    : grpcHint(scraper, look).orElseGet(() -> SetupAdvice.hint(scraper, profile, look));
             return new TargetLook(
                     look.watched(),
                     member,
@@ -190,6 +191,12 @@ final class ScrapedLook {
                 look.responses().isEmpty() || look.page().droppedLines() != null
                         ? look.page().droppedLines()
                         : problems(profile, look));
+    }
+
+    private static Optional<String> grpcHint(OneShotScraper scraper, Look failed) {
+        return new GrpcPorts(scraper)
+                .recognize(failed)
+                .map(grpc -> grpc.describe() + "; use the metrics URL and set the parameter grpc-port: " + grpc.port());
     }
 
     private static @Nullable String metricsMismatch(

@@ -4,10 +4,12 @@ import io.quorumwatch.cli.check.ProfileDetector.Detection;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.Names;
+import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.health.blindspot.CheckBlindSpots;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.check.Protocol;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,16 +45,16 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
             """;
 
     /** A configuration with an arbitrary profile, for validating the arguments before any request is sent. */
-    String draft(List<String> urls) {
+    String draft(List<String> urls, int grpcPort) {
         String profile = ProfileMatch.detectors().get(0);
         List<Map<String, String>> members = IntStream.range(0, urls.size())
                 .mapToObj(i -> Map.of("name", String.valueOf(i + 1), "metrics", urls.get(i)))
                 .toList();
-        return yaml(List.of(cluster(name == null ? profile : name, profile, access.settings(), members)));
+        return yaml(List.of(cluster(name == null ? profile : name, profile, settings(grpcPort), members)));
     }
 
     /** A configuration with one cluster for each profile. The warnings become comments, so that they stay with the file. */
-    String render(Map<String, List<Member>> byProfile, List<String> warnings) {
+    String render(Map<String, List<Member>> byProfile, Map<String, Integer> grpcPorts, List<String> warnings) {
         StringBuilder header = new StringBuilder(SchemaComment.ofThisInstallation());
         header.append("# Test this file with: quorumwatch check --live FILE\n");
         warnings.forEach(warning -> header.append("# Warning: " + warning.replaceAll("[^ -~]|\\$", "?") + "\n"));
@@ -74,19 +76,38 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
                         + ").\n");
             }
             if (CheckBlindSpots.withoutWrites(Profiles.load().profile(profile).catalogue()) != null) {
-                header.append("# " + profile
-                        + " can fail writes unnoticed. To test them, add to the cluster: write-check: true\n");
+                header.append(
+                        "# " + profile + " can fail writes unnoticed. To test them, add to the cluster: write-check: "
+                                + writeCheck(profile) + "\n");
             }
-            Map<String, Object> settings = access.settings();
-            if (members.stream()
-                    .noneMatch(member ->
-                            "https".equalsIgnoreCase(member.detection().url().getScheme()))) {
+            int grpcPort = grpcPorts.getOrDefault(profile, 0);
+            Map<String, Object> settings = settings(grpcPort);
+            if (grpcPort == 0
+                    && members.stream()
+                            .noneMatch(member -> "https"
+                                    .equalsIgnoreCase(member.detection().url().getScheme()))) {
                 settings.remove("tls");
             }
             String clusterName = name == null ? profile : byProfile.size() == 1 ? name : name + "." + profile;
             clusters.add(cluster(clusterName, profile, settings, members(members)));
         });
         return header + yaml(clusters) + NOTIFY_EXAMPLE;
+    }
+
+    /** PostgreSQL does not accept the credentials of the scrapes. */
+    private static String writeCheck(String profile) {
+        boolean needsLogin =
+                Profiles.load().readerFor(ProfileDetector.cluster(profile, List.of())).requests().checks().stream()
+                        .anyMatch(check -> check.protocol() == Protocol.POSTGRES);
+        return needsLogin ? "{basic-auth: {username: NAME, password-file: FILE}}" : "true";
+    }
+
+    private Map<String, Object> settings(int grpcPort) {
+        Map<String, Object> settings = access.settings();
+        if (grpcPort != 0) {
+            settings.put("parameters", Map.of(Parameters.GRPC_PORT, grpcPort));
+        }
+        return settings;
     }
 
     private static List<Map<String, String>> members(List<Member> found) {

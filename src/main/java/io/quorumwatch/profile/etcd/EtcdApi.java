@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.source.check.TokenLogin;
 import io.quorumwatch.source.scrape.ProbePlan;
+import io.quorumwatch.source.scrape.ProbePlan.GrpcLayout;
+import io.quorumwatch.source.scrape.ProbePlan.Listener;
 import io.quorumwatch.source.scrape.ProbePlan.Request;
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
@@ -17,15 +19,18 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The requests that the agent sends to etcd's HTTP API. None of them changes keys, members or alarms. */
+/** The requests that the agent sends to etcd's API. None of them changes keys, members or alarms. */
 final class EtcdApi implements ProbePlan.MemberList {
 
     /** Gets a 404 without touching Raft or the database, so it tests only the connection. In 3.6, even /version waits for the database. */
-    private static final Request CONNECT = new Request("connect", "v3/", null);
+    static final Request CONNECT = new Request("connect", "v3/", null);
 
     static final Request MEMBERS = new Request("members", "v3/cluster/member/list", "{}");
     static final Request HEALTH = new Request("health", "health", null);
     static final Request STATUS = new Request("status", "v3/maintenance/status", "{}");
+
+    /** Replaces /health over gRPC: a linearizable count of the key {@code health}. */
+    static final Request READ = new Request("read", "v3/kv/range", "{\"key\":\"aGVhbHRo\",\"count_only\":true}");
 
     /** Goes through the Raft log, which also exposes a stalled apply loop on an idle cluster. */
     static final Request ALARMS = new Request("alarms", "v3/maintenance/alarm", "{\"action\":\"GET\"}");
@@ -40,7 +45,27 @@ final class EtcdApi implements ProbePlan.MemberList {
 
     private static final ObjectReader JSON = new ObjectMapper().readerFor(JsonNode.class);
 
+    /** Those of k3s and RKE2, and OpenShift's. */
+    private static final GrpcLayout USUAL_PORTS = new GrpcLayout(
+            2379,
+            List.of(new Listener("http", 2381), new Listener("https", 9978), new Listener("https", 2381)),
+            "etcd serves metrics at --listen-metrics-urls and --listen-client-http-urls: port 9978 on OpenShift, and "
+                    + "port 2381 on k3s and RKE2, whose servers need --etcd-expose-metrics");
+
     private EtcdApi() {}
+
+    static ProbePlan overGrpc(int port) {
+        return new ProbePlan(
+                List.of(CONNECT, MEMBERS, READ, STATUS, ALARMS),
+                LOGIN,
+                new EtcdApi(),
+                new ProbePlan.Grpc(port, new EtcdTranscoder()));
+    }
+
+    @Override
+    public GrpcLayout grpcLayout() {
+        return USUAL_PORTS;
+    }
 
     /** Returns a missing node unless the response has a JSON body. */
     static JsonNode parse(@Nullable Response response) {

@@ -39,14 +39,19 @@ public final class EtcdDeriver implements Deriver {
     private final Map<String, EtcdMember> members = new HashMap<>();
     private final RoundTrips roundTrips = new RoundTrips();
     private final boolean probesEnabled;
+    private final ProbePlan probes;
+    private final GrpcPort grpcPort;
 
     public EtcdDeriver(ClusterConfig cluster) {
         probesEnabled = cluster.options().probeEvery() != null;
+        int port = cluster.parameters().grpcPort();
+        probes = port == 0 ? PROBES : EtcdApi.overGrpc(port);
+        grpcPort = new GrpcPort(probesEnabled ? port : 0);
     }
 
     @Override
     public ProbePlan probes() {
-        return PROBES;
+        return probes;
     }
 
     @Override
@@ -59,11 +64,12 @@ public final class EtcdDeriver implements Deriver {
 
     @Override
     public MemberReading enrich(MemberReading reading, Look look, PageIndex page) {
+        grpcPort.observe(look.probe());
         double highestCommit = members.values().stream()
                 .mapToDouble(EtcdMember::commitIndex)
                 .max()
                 .orElse(0);
-        return members.computeIfAbsent(reading.member(), name -> new EtcdMember(probesEnabled))
+        return members.computeIfAbsent(reading.member(), name -> new EtcdMember(probesEnabled, grpcPort))
                 .enrich(reading, look.probe(), page, highestCommit, roundTrips.update(reading, page));
     }
 

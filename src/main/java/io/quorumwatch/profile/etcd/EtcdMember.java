@@ -3,6 +3,7 @@ package io.quorumwatch.profile.etcd;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Alarm;
+import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.Signal;
@@ -36,6 +37,7 @@ final class EtcdMember {
     private final FsyncWait fsyncWait = new FsyncWait();
     private final Map<String, Instant> snapshotSeenAt = new TreeMap<>();
     private final boolean probesEnabled;
+    private final GrpcPort grpcPort;
     private Signals previous = Signals.NONE;
     private @Nullable ProbeResult probe;
     private ProbeReport report = ProbeReport.NONE;
@@ -48,7 +50,8 @@ final class EtcdMember {
     private boolean gaugeShowedLearner;
     private boolean healthHasPassed;
 
-    EtcdMember(boolean probesEnabled) {
+    EtcdMember(boolean probesEnabled, GrpcPort grpcPort) {
+        this.grpcPort = grpcPort;
         this.probesEnabled = probesEnabled;
     }
 
@@ -85,15 +88,16 @@ final class EtcdMember {
         if (own != null && own.expiry() != null) {
             signals.set("peer-certificate-wrong-name", own.wrongName() ? 1 : 0);
         }
+        Connection connection = reading.status().connection();
         MemberStatus status = new MemberStatus(
-                reading.status().connection(),
+                grpcPort.isMisconfigured(connection) ? null : connection,
                 (isLearner || healthIsMisconfigured()) ? null : report.healthy(),
                 report.clusterId(),
                 report.members(),
                 knownIds,
                 learner == null && !isLearner,
                 probeFoundAlarms || inferred.isEmpty() ? report.alarms() : inferred,
-                probeProblem(),
+                probeProblem(connection),
                 own,
                 certificates,
                 snapshotsTo(reading, page));
@@ -106,9 +110,13 @@ final class EtcdMember {
     }
 
     /** The first sentence is the problem, and the rest is the fix. */
-    private @Nullable String probeProblem() {
+    private @Nullable String probeProblem(@Nullable Connection connection) {
         if (!probesEnabled) {
             return PROBES_DISABLED;
+        }
+        String portProblem = grpcPort.problem(connection);
+        if (portProblem != null) {
+            return portProblem;
         }
         if (!healthIsMisconfigured()) {
             return report.unavailable();

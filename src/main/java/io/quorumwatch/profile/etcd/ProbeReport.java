@@ -58,15 +58,16 @@ record ProbeReport(
         JsonNode health = EtcdApi.parse(healthResponse);
         List<Peer> members = members(list);
         Boolean learner = learner(status, listResponse);
+        List<Alarm> alarms = alarms(alarmList, status, health);
         return new ProbeReport(
-                healthy(probe, health),
+                healthy(probe, health, alarms),
                 id((status.isObject() ? status : list)
                         .path("header")
                         .path("cluster_id")
                         .asText()),
                 learner,
                 members,
-                alarms(alarmList, status, health),
+                alarms,
                 members != null || Boolean.TRUE.equals(learner) ? null : unavailable(probe, listResponse),
                 foreignHealthError(health));
     }
@@ -87,13 +88,26 @@ record ProbeReport(
     }
 
     /** With a blocked database, /health can pass while the requests after it hang. */
-    private static @Nullable Boolean healthy(ProbeResult probe, JsonNode health) {
-        if (probe.responses().containsKey(EtcdApi.HEALTH.name())
+    private static @Nullable Boolean healthy(ProbeResult probe, JsonNode health, @Nullable List<Alarm> alarms) {
+        Response read = probe.responses().get(EtcdApi.READ.name());
+        if ((read != null || probe.responses().containsKey(EtcdApi.HEALTH.name()))
                 && probe.responses().values().stream()
                         .anyMatch(response -> response.failure() == ScrapeFailure.TIMEOUT)) {
             return false;
         }
+        if (read != null) {
+            return healthyByRead(read, alarms);
+        }
         return health.has("health") ? health.path("health").asBoolean() : null;
+    }
+
+    /** The result that /health would have. etcd checks permissions after the consensus round, so a denied read passes. */
+    private static @Nullable Boolean healthyByRead(Response read, @Nullable List<Alarm> alarms) {
+        String error = EtcdApi.parse(read).path("message").asText();
+        if (gatewayResult(read).isObject() || error.equals("etcdserver: permission denied")) {
+            return alarms == null || alarms.isEmpty();
+        }
+        return (read.status() >= 500 && error.startsWith("etcdserver:")) ? false : null;
     }
 
     private static @Nullable Boolean learner(JsonNode status, @Nullable Response list) {
@@ -161,7 +175,10 @@ record ProbeReport(
                         ? "Use a client certificate without a common name, together with basic-auth: with authentication enabled, "
                                 + "etcd's gateway rejects every request whose certificate has one."
                         : "Give the member credentials that may list members and alarms.";
-            default -> "Scrape a client URL with the gRPC gateway enabled instead of a metrics-only port.";
+            case 404 ->
+                "Set the parameter grpc-port to etcd's client port, usually 2379, and tls to a client certificate if it needs one. "
+                        + "On OpenShift, also scrape port 9978 instead of 9979.";
+            default -> "Check that the agent reaches etcd's client port, and that the member is healthy.";
         };
         return "etcd's member list is unavailable (" + problem + "), so voters and alarms may be missed. " + fix;
     }

@@ -8,15 +8,9 @@ import io.quorumwatch.config.ClusterOptions.WriteCheck;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.RequestOptions;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -24,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes one unary gRPC call over mutual TLS. The profile supplies the encoded message, and only the status of the response is read. */
 final class GrpcCheck implements Check {
+
+    private static final int TOO_MANY_REQUESTS = 429;
 
     private final CheckSpec.Http spec;
 
@@ -48,57 +44,33 @@ final class GrpcCheck implements Check {
         }
         if (client == null) {
             client = run.vertx()
-                    .createHttpClient(new HttpClientOptions()
-                            .setProtocolVersion(HttpVersion.HTTP_2)
-                            .setUseAlpn(true)
-                            .setConnectTimeout(run.connectTimeoutMillis()));
+                    .createHttpClient(GrpcCall.clientOptions().setConnectTimeout(run.connectTimeoutMillis()));
         }
         Endpoint to = new Endpoint(member.host(), member.port(), true, spec.path(), member.authority(), access);
         Requests requests = new Requests(client, run.shared().files());
-        RequestOptions defaults = new RequestOptions()
-                .setMethod(HttpMethod.POST)
-                .putHeader("content-type", "application/grpc")
-                .putHeader("te", "trailers");
-        return requests.prepare(to, defaults).compose(options -> {
-            // HTTP/2 has the authority instead.
-            options.removeHeader(HttpHeaders.HOST).getSslOptions().setUseAlpn(true);
-            return requests.connect(to, options)
-                    .compose(connection -> call(run, connection, options))
-                    .map(response -> result(response, to, options.getHeaders()));
-        });
+        return requests.prepare(to, new RequestOptions())
+                .map(GrpcCall::options)
+                .compose(options -> requests.connect(to, options)
+                        .compose(connection -> call(run, connection, options))
+                        .map(response -> result(response, to, options.getHeaders())));
     }
 
-    /** Completes when the trailers have arrived. The body is discarded. */
-    private Future<HttpClientResponse> call(CheckRun run, HttpClientConnection connection, RequestOptions options) {
+    private Future<GrpcCall> call(CheckRun run, HttpClientConnection connection, RequestOptions options) {
         run.onEnd(connection::close);
         Requests.preventResumption(connection.sslSession());
-        Promise<HttpClientResponse> ended = Promise.promise();
-        connection.exceptionHandler(ended::tryFail);
         byte[] message = HexFormat.of().parseHex(Objects.requireNonNullElse(spec.body(), ""));
-        Buffer uncompressed =
-                Buffer.buffer().appendByte((byte) 0).appendInt(message.length).appendBytes(message);
-        connection
-                .request(options)
-                .compose(request -> request.exceptionHandler(ended::tryFail)
-                        .send(uncompressed)
-                        .compose(response ->
-                                response.exceptionHandler(ended::tryFail).end().map(response)))
-                .onSuccess(ended::tryComplete)
-                .onFailure(ended::tryFail);
-        return ended.future();
+        return GrpcCall.send(connection, options, Buffer.buffer(message));
     }
 
-    private CheckResult result(HttpClientResponse response, Endpoint to, MultiMap sent) {
-        // An error without a body has its status in the headers.
-        MultiMap fields = response.trailers().contains("grpc-status") ? response.trailers() : response.headers();
-        String status = fields.get("grpc-status");
+    private CheckResult result(GrpcCall response, Endpoint to, MultiMap sent) {
+        String status = response.status();
         if (status == null) {
-            String error = "HTTP status " + response.statusCode() + " without a gRPC status";
-            return CheckResult.isGatewayStatus(response.statusCode())
-                    ? CheckResult.ofGateway(response.statusCode(), error)
-                    : CheckResult.of(Fault.SETTINGS, error);
+            String error = "HTTP status " + response.httpStatus() + " without a gRPC status";
+            return CheckResult.isGatewayStatus(response.httpStatus())
+                    ? CheckResult.ofGateway(response.httpStatus(), error)
+                    : CheckResult.of(response.httpStatus() == TOO_MANY_REQUESTS ? Fault.ACCESS : Fault.SETTINGS, error);
         }
-        String message = Objects.requireNonNullElse(fields.get("grpc-message"), "");
+        String message = response.error();
         String text = to.scrub("gRPC status " + status + ": " + message, sent);
         if (message.contains("disk is full")) {
             return CheckResult.of(Fault.NO_SPACE, text);

@@ -22,10 +22,13 @@ import org.jspecify.annotations.Nullable;
 /** The HTTP client of one probe or check of one member. It keeps a login's token until the server rejects it, and follows no redirect. */
 public final class HttpSession {
 
-    private static final int MAX_BODY_BYTES = 64 * 1024;
+    static final int MAX_BODY_BYTES = 64 * 1024;
 
-    /** A new connection, and a request with the endpoint's headers. */
-    public record Connection(HttpClientConnection http, RequestOptions request) {}
+    /** A new connection, and a request with the endpoint's headers. With a transcoder, it is a gRPC connection. */
+    public record Connection(
+            HttpClientConnection http,
+            RequestOptions request,
+            @Nullable Transcoder transcoder) {}
 
     private final ProbePlan.@Nullable Login login;
     private @Nullable String token;
@@ -119,25 +122,44 @@ public final class HttpSession {
         private Future<Response> request(
                 HttpMethod method, String path, @Nullable String json, @Nullable String authorization) {
             return connect().compose(open -> {
-                RequestOptions options = new RequestOptions(open.request())
-                        .setMethod(method)
-                        .setURI(targets.apply(path))
-                        .putHeader(HttpHeaders.ACCEPT_ENCODING, "identity");
-                if (json != null) {
-                    options.putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
-                }
+                RequestOptions options = new RequestOptions(open.request());
                 if ("".equals(authorization)) {
                     options.removeHeader(HttpHeaders.AUTHORIZATION);
                 } else if (authorization != null) {
                     options.putHeader(HttpHeaders.AUTHORIZATION, authorization);
                 }
                 sentHeaders = options.getHeaders();
+                if (open.transcoder() != null) {
+                    return call(open.http(), options, open.transcoder(), path, json);
+                }
+                options.setMethod(method)
+                        .setURI(targets.apply(path))
+                        .putHeader(HttpHeaders.ACCEPT_ENCODING, "identity");
+                if (json != null) {
+                    options.putHeader(HttpHeaders.CONTENT_TYPE, "application/json");
+                }
                 return open.http().request(options).compose(request -> {
                     // Errors also fail the response. Without a handler, Vert.x would log them.
                     request.exceptionHandler(ignored -> {});
                     return (json == null ? request.send() : request.send(json)).compose(this::read);
                 });
             });
+        }
+
+        private Future<Response> call(
+                HttpClientConnection http,
+                RequestOptions options,
+                Transcoder transcoder,
+                String path,
+                @Nullable String json) {
+            Transcoder.Call call = transcoder.encode(path, json);
+            call.metadata().forEach(options::putHeader);
+            return GrpcCall.send(http, options.setURI(call.method()), call.message())
+                    .map(ended -> {
+                        responded = true;
+                        run.onResponse();
+                        return ended.asGatewayResponse(transcoder, path);
+                    });
         }
 
         private Future<Connection> connect() {

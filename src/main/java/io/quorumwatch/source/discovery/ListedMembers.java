@@ -3,6 +3,7 @@ package io.quorumwatch.source.discovery;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Names;
+import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.discovery.MemberReport.Listed;
@@ -25,11 +26,12 @@ record ListedMembers(
     private static final String LEARNER = "learner";
 
     /** One member for each entry that has a usable address, and the given members that the list cannot speak for. */
-    Found of(List<Listed> list, Found given) {
+    Found of(List<Listed> list, Found given, Parameters parameters) {
         List<MemberConfig> rest = new ArrayList<>(given.members());
         List<MemberConfig> members = new ArrayList<>();
         List<DiscoveryProblem> problems = new ArrayList<>(given.problems());
-        boolean tls = config.access().speaksTls()
+        // TLS settings may be meant for the gRPC port alone. Listed URLs then have the scheme of a scraped one.
+        boolean tls = (config.access().speaksTls() && parameters.grpcPort() == 0)
                 || (!rest.isEmpty()
                         && rest.stream().allMatch(each -> origin(each).startsWith("https:")));
         for (Listed entry : list) {

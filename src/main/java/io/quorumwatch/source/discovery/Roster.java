@@ -143,7 +143,7 @@ final class Roster {
                 known.add(key(member));
                 return isDown(member) && id(member) == null;
             });
-            all = withSeeds(listed.of(expected, all), all.members());
+            all = withSeeds(listed.of(expected, all, cluster.parameters()), all.members());
         }
         watched = all.members();
         known.addAll(keys(watched));

@@ -3,7 +3,9 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.check.CheckSpec;
 import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.source.check.HttpSession;
 import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Timers;
@@ -15,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the probes and client checks of one cluster. Probes use the HTTP client of the scrapes. Checks have their own, with a longer timeout. */
@@ -63,7 +66,11 @@ public final class ClusterChecks {
 
     /** Requests only the member list, once: other probe requests can block without a quorum. */
     public Future<ProbeResult> listMembers(MemberConfig member, ProbePlan.MemberList list) {
-        ProbePlan plan = new ProbePlan(List.of(list.request()), reader.probes().login());
+        ProbePlan plan = new ProbePlan(
+                List.of(list.request()),
+                reader.probes().login(),
+                null,
+                reader.probes().grpc());
         Probe probe = new Probe(connector(), Endpoint.of(member), plan, HttpMethod.HEAD);
         return Runner.once(vertx, runs.withTimeout(LIST_TIMEOUT), probe::run);
     }
@@ -80,19 +87,26 @@ public final class ClusterChecks {
         return reader.requests().checks().stream()
                 .filter(spec -> Checker.interval(spec, cluster) != null
                         && !target.host().isEmpty())
-                .map(spec -> {
-                    String path = Checker.expand(spec.http().path(), member.name(), cluster.parameters());
-                    Endpoint to = reader.requests().target(target, path, 0, reader.format() != PageFormat.NONE);
-                    Checker.Shared shared = new Checker.Shared(
-                            vertx,
-                            runs,
-                            cluster,
-                            connector().access,
-                            connector()::openForSession,
-                            connector()::isResolving);
-                    return new Checker(shared, spec, member.name(), to, onResult);
-                })
+                .map(spec -> checker(spec, member, onResult))
                 .toList();
+    }
+
+    /** An HTTP check of the API that the probes use over gRPC goes there too. */
+    private Checker checker(CheckSpec spec, MemberConfig member, Consumer<Boolean> onResult) {
+        String path = Checker.expand(spec.http().path(), member.name(), cluster.parameters());
+        Endpoint to = reader.requests().target(Endpoint.of(member), path, 0, reader.format() != PageFormat.NONE);
+        Function<Endpoint, Future<HttpSession.Connection>> connect = connector()::openForSession;
+        ProbePlan.Grpc grpc = reader.probes().grpc();
+        if (grpc != null && spec.ports().isEmpty() && grpc.transcoder().supports(path)) {
+            to = grpc.of(to);
+            connect = endpoint -> connector().openForGrpc(endpoint, grpc);
+        }
+        return new Checker(
+                new Checker.Shared(vertx, runs, cluster, connector().access, connect, connector()::isResolving),
+                spec,
+                member.name(),
+                to,
+                onResult);
     }
 
     Future<Void> close() {

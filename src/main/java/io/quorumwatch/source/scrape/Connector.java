@@ -74,6 +74,9 @@ final class Connector {
     private final ScrapeSettings settings;
     private final String accept;
 
+    /** Created on first use, because most clusters need none. */
+    private @Nullable GrpcConnector grpc;
+
     /**
      * @param timeout the deadline of a look; no attempt to connect goes on for longer
      */
@@ -113,12 +116,12 @@ final class Connector {
     }
 
     boolean isResolving(String host) {
-        return addresses.isResolving(host);
+        return addresses.isResolving(host) || (grpc != null && grpc.isResolving(host));
     }
 
     /** Replaces a failure that the agent's own resolver, key or certificate explains. The future never fails. */
     Future<RequestFailure> explain(RequestFailure failure, Endpoint endpoint, Instant now) {
-        if (failure.reason() == ScrapeFailure.TIMEOUT && addresses.isResolving(endpoint.host())) {
+        if (failure.reason() == ScrapeFailure.TIMEOUT && isResolving(endpoint.host())) {
             return Future.succeededFuture(
                     RequestFailure.of(RequestFailure.Kind.DNS, "the name was not resolved in time"));
         }
@@ -134,14 +137,32 @@ final class Connector {
 
     /** Connects for a probe or a check, which is a client and not a scraper. */
     Future<HttpSession.Connection> openForSession(Endpoint endpoint) {
-        return open(endpoint, new RequestOptions().putHeader(HttpHeaders.USER_AGENT, settings.userAgent()))
-                .map(opened -> new HttpSession.Connection(opened.connection(), opened.request()));
+        return open(endpoint, sessionDefaults())
+                .map(opened -> new HttpSession.Connection(opened.connection(), opened.request(), null));
+    }
+
+    /** Like {@link #openForSession}, for the gRPC API on the endpoint's host. */
+    Future<HttpSession.Connection> openForGrpc(Endpoint endpoint, ProbePlan.Grpc api) {
+        if (grpc == null) {
+            grpc = new GrpcConnector(vertx, access);
+        }
+        return endpoint.host().isEmpty()
+                ? noAddress()
+                : grpc.open(api.of(endpoint), sessionDefaults(), api.transcoder());
+    }
+
+    private RequestOptions sessionDefaults() {
+        return new RequestOptions().putHeader(HttpHeaders.USER_AGENT, settings.userAgent());
+    }
+
+    /** A pod without an address proves as much as a refusal does. */
+    private static <T> Future<T> noAddress() {
+        return Future.failedFuture(new ConnectException("the pod has no address"));
     }
 
     private Future<Opened> open(Endpoint endpoint, RequestOptions defaults) {
         if (endpoint.host().isEmpty()) {
-            // That proves as much as a refusal does.
-            return Future.failedFuture(new ConnectException("the pod has no address"));
+            return noAddress();
         }
         return requests.prepare(endpoint, defaults).compose(request -> {
             // A proxy resolves the member's name itself.
@@ -164,7 +185,9 @@ final class Connector {
 
     /** Closes every connection. */
     Future<Void> close() {
-        return client.close();
+        return grpc == null
+                ? client.close()
+                : Future.join(client.close(), grpc.close()).mapEmpty();
     }
 
     private RequestOptions defaults() {

@@ -31,7 +31,7 @@ final class Probe {
     /** If the plan lists no request, {@code connectionTest} is sent to the member's URL. */
     Probe(Connector connector, Endpoint target, ProbePlan plan, HttpMethod connectionTest) {
         this.connector = connector;
-        this.target = target;
+        this.target = plan.grpc() == null ? target : plan.grpc().of(target);
         this.plan = plan;
         this.requests = plan.requests();
         this.connectionTest = connectionTest;
@@ -74,8 +74,8 @@ final class Probe {
     }
 
     private Future<HttpSession.Connection> connect(Instant now) {
-        return connector
-                .openForSession(target)
+        ProbePlan.Grpc grpc = plan.grpc();
+        return (grpc == null ? connector.openForSession(target) : connector.openForGrpc(target, grpc))
                 .recover(thrown -> Failure.future(Failure.classify(thrown)))
                 .onSuccess(open -> {
                     certificateExpiry = TlsSessions.certificateExpiry(open.http(), now);

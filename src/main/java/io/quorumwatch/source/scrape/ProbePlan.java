@@ -1,21 +1,28 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.source.check.Transcoder;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a profile probes its members. Every probe opens a new connection to the host and port of the member's metrics URL.
+ * How a profile probes its members. Every probe opens a new connection to the host and port of the member's metrics URL, or to
+ * the gRPC port of that host.
  *
  * @param requests read-only requests, sent in order; without any, the probe is one request for the member's URL
  * @param login how to get a token for the requests; null if the member accepts the credentials of the scrape
  * @param memberList how to find the other members; null if the system does not list them
+ * @param grpc null unless the requests are sent over gRPC
  */
 public record ProbePlan(
         List<Request> requests,
         @Nullable Login login,
-        @Nullable MemberList memberList) {
+        @Nullable MemberList memberList,
+        @Nullable Grpc grpc) {
 
     /** Only checks that a new connection works, and reads the certificate. */
     public static final ProbePlan CONNECTION_ONLY = new ProbePlan(List.of(), null);
@@ -29,6 +36,63 @@ public record ProbePlan(
         this(requests, login, null);
     }
 
+    /** A plan for an HTTP API. */
+    public ProbePlan(List<Request> requests, @Nullable Login login, @Nullable MemberList memberList) {
+        this(requests, login, memberList, null);
+    }
+
+    /** A gRPC API on another port of each member's host. */
+    public record Grpc(int port, Transcoder transcoder) {
+
+        /** It uses TLS if the member's URL does, or if the member has TLS settings. */
+        Endpoint of(Endpoint member) {
+            Endpoint moved = member.with(port, member.access());
+            return new Endpoint(
+                    moved.host(),
+                    port,
+                    member.tls() || member.access().speaksTls(),
+                    moved.path(),
+                    moved.authority(),
+                    member.access());
+        }
+    }
+
+    /**
+     * The usual ports of a system whose client port may serve only gRPC.
+     *
+     * @param metrics where the metrics may be then, in order of preference
+     * @param advice how to make the metrics reachable
+     */
+    public record GrpcLayout(int grpcPort, List<Listener> metrics, String advice) {}
+
+    /** The scheme and port of a server, on any host. */
+    public record Listener(String scheme, int port) {
+
+        public static Listener of(URI url) {
+            return new Listener(url.getScheme(), UrlHost.port(url));
+        }
+
+        /** This listener on the host of the URL, without a path. */
+        public URI on(URI url) {
+            return URI.create(scheme + "://" + UrlHost.host(url) + (port < 0 ? "" : ":" + port));
+        }
+    }
+
+    /**
+     * Where the listed members can be scraped, by member id. A gRPC port has no metrics, so only its host is used, with the scheme and port of
+     * the URL that was scraped.
+     */
+    public Map<String, List<String>> memberUrls(ProbeResult result, URI scraped) {
+        Map<String, List<String>> urls = new HashMap<>(memberList == null ? Map.of() : memberList.urls(result));
+        if (grpc != null) {
+            urls.replaceAll((id, advertised) -> advertised.stream()
+                    .flatMap(url -> UrlHost.origin(url).stream())
+                    .map(url -> Listener.of(scraped).on(url).toString())
+                    .toList());
+        }
+        return urls;
+    }
+
     /** The request that lists a cluster's members. A running agent sends no request to the URLs in it. */
     public interface MemberList {
 
@@ -36,6 +100,11 @@ public record ProbePlan(
 
         /** The client URLs that each member advertises, by member id. They are not validated. */
         Map<String, List<String>> urls(ProbeResult result);
+
+        /** Null unless the list can also be read over gRPC, with the parameter {@code grpc-port}. */
+        default @Nullable GrpcLayout grpcLayout() {
+            return null;
+        }
 
         /** The peer URLs that use TLS, each with a host and a port; null if the result has no member list. */
         default @Nullable List<URI> tlsPeerUrls(ProbeResult result) {

@@ -104,10 +104,11 @@ class InitSystemsVertxTest {
         serve(vertx, "patroni");
 
         assertThat(init(members.get(0).address()).outLines())
-                .filteredOn(line -> line.contains("write-check: true"))
+                .filteredOn(line -> line.contains("write-check: "))
                 .singleElement()
                 .asString()
-                .startsWith("# patroni");
+                .startsWith("# patroni")
+                .contains("write-check: {basic-auth:");
     }
 
     @ParameterizedTest

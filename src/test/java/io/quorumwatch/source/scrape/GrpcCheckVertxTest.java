@@ -135,6 +135,13 @@ class GrpcCheckVertxTest {
     }
 
     @Test
+    void theRateLimitOfAProxyIsNoWrongSetting() throws Exception {
+        respond = response -> response.setStatusCode(429).end();
+
+        assertThat(check("connect", TLS).fault()).isEqualTo(Fault.ACCESS);
+    }
+
+    @Test
     void reportsTheExpiryOfACertificateThatScrapesDoNotUse() throws Exception {
         assertThat(check("connect", TLS).clientCertificateExpiry()).isInTheFuture();
     }
