@@ -1,6 +1,7 @@
 package io.quorumwatch.state;
 
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.config.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -31,7 +32,7 @@ public record Departures(Map<String, Instant> leftAt) {
             return this;
         }
         Map<String, Instant> next = new HashMap<>(leftAt);
-        next.keySet().removeIf(name -> before.member(name) == null);
+        next.keySet().removeIf(name -> before.member(name) == null || failsToReturn(before, name, now));
         if (scraped.up() && !leaving && membership.voters().contains(scraped.name())) {
             next.remove(scraped.name());
         }
@@ -49,6 +50,17 @@ public record Departures(Map<String, Instant> leftAt) {
         long remaining = membership.votes()
                 - next.keySet().stream().filter(membership.voters()::contains).count();
         return remaining > 1 ? new Departures(Map.copyOf(next)) : NONE;
+    }
+
+    /** Some charts remove a member whenever its pod stops. After an approved restart it was meant to rejoin, so a crash is a fault. */
+    private static boolean failsToReturn(ClusterState state, String name, Instant now) {
+        ObservedMember member = state.member(name);
+        Pod pod = member == null ? null : member.config().pod();
+        return pod != null
+                && pod.state() == Pod.State.EXITED
+                && !pod.terminating()
+                && state.approvals().stream()
+                        .anyMatch(each -> each.member().equals(name) && now.isBefore(each.until()));
     }
 
     private static boolean isLeaving(ObservedMember member) {
