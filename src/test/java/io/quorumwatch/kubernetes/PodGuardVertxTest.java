@@ -2,6 +2,7 @@ package io.quorumwatch.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.kubernetes.SimulatedKubernetes.Revision;
@@ -129,6 +130,21 @@ class PodGuardVertxTest {
     }
 
     @Test
+    void aMemberThatItsHookRemovedIsNotifiedWhenItsReplacementCrashes() throws Exception {
+        cluster.kubernetes.revision = Revision.CRASHES;
+        assertThat(cluster.evict(2).allowed()).isTrue();
+        cluster.etcd.remove(2);
+        cluster.pass(16);
+        assertThat(cluster.unsilenced()).isEmpty();
+
+        cluster.pass(5);
+        assertThat(cluster.unsilenced())
+                .flatMap(Incident::conditions)
+                .map(IncidentCondition::subject)
+                .contains("etcd-2");
+    }
+
+    @Test
     void deletingAReplacementIsAdvisedOnlyAfterItsTemplateHasChanged() throws Exception {
         replaceWith(Revision.NEVER_JOINS);
         cluster.pass(90);
@@ -149,6 +165,23 @@ class PodGuardVertxTest {
                 .last()
                 .extracting(each -> each.firstCause().cause())
                 .isEqualTo("pod-pending");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 20, true", "0, 45, false", "1, 20, false"})
+    void aFollowerHasHalfAMinuteToFindTheSuccessorOfAnApprovedLeader(int evicted, int seconds, boolean silent)
+            throws Exception {
+        cluster.kubernetes.secondsToStart = 1;
+        assertThat(cluster.evict(evicted).allowed()).isTrue();
+        cluster.pass(2);
+        cluster.etcd.server(2).lostLeader = true;
+        cluster.pass(seconds);
+        cluster.etcd.server(2).lostLeader = false;
+        cluster.pass(40);
+
+        assertThat(cluster.unsilenced().isEmpty())
+                .as("%s", cluster.unsilenced())
+                .isEqualTo(silent);
     }
 
     @Test
@@ -203,6 +236,10 @@ class PodGuardVertxTest {
         assertThat(cluster.unsilenced()).isNotEmpty().allSatisfy(incident -> {
             assertThat(incident.severity().pages()).isTrue();
             assertThat(incident.causes()).map(RankedCause::cause).containsExactly(cause);
+            assertThat(incident.conditions())
+                    .filteredOn(IncidentCondition::firing)
+                    .as("a silence that ends later would be news")
+                    .allMatch(IncidentCondition::unplanned);
         });
     }
 }

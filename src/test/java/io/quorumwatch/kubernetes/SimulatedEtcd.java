@@ -41,6 +41,9 @@ final class SimulatedEtcd {
         /** Whether a dead server's port refuses connections, instead of timing out. */
         boolean refuses;
 
+        /** Whether it is connected, but does not know the leader. */
+        boolean lostLeader;
+
         private double startTime = 1;
         private boolean restarted;
 
@@ -72,6 +75,11 @@ final class SimulatedEtcd {
 
     Server server(int index) {
         return servers.get(index);
+    }
+
+    /** Takes it off the member list. */
+    void remove(int index) {
+        list.removeIf(peer -> peer.name().equals(server(index).name));
     }
 
     boolean hasQuorum() {
@@ -122,7 +130,7 @@ final class SimulatedEtcd {
                     server.refuses ? ScrapeFailure.REFUSED : ScrapeFailure.TIMEOUT,
                     false);
         }
-        boolean follows = hasQuorum() && server.behaviour.votes();
+        boolean follows = hasQuorum() && !server.lostLeader && server.behaviour.votes();
         Map<String, Boolean> links = new HashMap<>();
         servers.forEach(peer -> links.put(peer.name, server.behaviour.votes() && peer.behaviour.votes()));
         links.remove(server.name);

@@ -11,6 +11,9 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.state.Link;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Serving;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -23,7 +26,10 @@ import java.util.stream.Stream;
  * and of rounds that wait for them alone, and still pages when the majority is lost. What loses data or is for others than those on call is
  * never part of it. Pure.
  */
-public record PlannedWork(CaseFile file, List<Maintenance> underWay) {
+public record PlannedWork(CaseFile file, List<Maintenance> underWay, Instant now) {
+
+    /** How long a follower may take to find a new leader. Patroni's replicas check only every 10 s, and must then reconnect. */
+    private static final Duration HANDOVER = Duration.ofSeconds(30);
 
     /** What has begun by then and need not be over. */
     public static PlannedWork at(CaseFile file, Instant now) {
@@ -32,7 +38,8 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay) {
                 file.maintenance().stream()
                         .filter(work -> work.hasBegun(now) && !work.isOver(now))
                         .filter(work -> !hasGoneWrong(file, work, now))
-                        .toList());
+                        .toList(),
+                now);
     }
 
     /** Whether the member of a reserved restart keeps crashing, or another voter has since gone down outside any window. */
@@ -64,14 +71,16 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay) {
                 .anyMatch(work -> work.members().isEmpty() || work.members().contains(member));
     }
 
-    /** A cluster whose StatefulSet wants no pods is about to page. Warnings about each member that stops would add nothing. */
+    /** A cluster whose StatefulSet wants no pods is about to page. Warnings about each member that stops wait for that page. */
     private boolean precedesShutdownPage(Verdict verdict) {
         return !verdict.severity().pages()
                 && canInclude(file, verdict.condition())
                 && !file.members().isEmpty()
                 && file.members().stream()
                         .map(member -> member.member().pod())
-                        .allMatch(pod -> pod != null && pod.shutdown() != null);
+                        .allMatch(pod -> pod != null && pod.shutdown() != null)
+                && file.verdicts().firing(now).stream()
+                        .noneMatch(each -> each.severity().pages());
     }
 
     /**
@@ -99,6 +108,9 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay) {
         }
         boolean ofEverybody = work.members().isEmpty();
         boolean ofAnother = verdict.subject() != null && !ofEverybody && !names(verdict.subject(), work.members());
+        if (work.restart() && ofAnother && followsHandover(work, verdict)) {
+            return Truth.TRUE;
+        }
         if (work.restart() && exceedsRestart(verdict, ofAnother)) {
             return Truth.FALSE;
         }
@@ -111,6 +123,25 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay) {
         }
         Condition condition = Condition.ofKey(verdict.condition());
         return ofEverybody || condition == null ? Truth.FALSE : isOfThoseAlone(condition, verdict, work.members());
+    }
+
+    /** Whether a follower lost the leader when the restart changed it, and has found the new one or still has time to. */
+    private boolean followsHandover(Maintenance work, Verdict verdict) {
+        ObservedMember leader = file.state().soleLeader(now);
+        MemberCase follower = file.member(verdict.subject());
+        if (!Condition.MEMBER_NOT_SERVING.isOf(verdict) || leader == null || follower == null) {
+            return false;
+        }
+        Instant elected = leader.leadsSince();
+        Instant deadline = elected.plus(HANDOVER);
+        if (!work.hasBegun(elected)
+                || !work.hasBegun(verdict.since())
+                || verdict.since().isAfter(deadline)) {
+            return false;
+        }
+        Serving serving = file.state().serving(follower.name(), now);
+        boolean searching = serving.reason() == Serving.Reason.CUT_OFF || serving.reason() == Serving.Reason.NO_LEADER;
+        return serving.serves() || (searching && now.isBefore(deadline));
     }
 
     /** An approved restart leaves the cluster and its other members serving. Blindness to the member alone is no outage. */

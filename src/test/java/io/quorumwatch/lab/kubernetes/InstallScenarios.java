@@ -70,6 +70,7 @@ final class InstallScenarios {
 
     private static String replacementFails(Site site) {
         long seconds = site.awaitNotification("etcd-2");
+        require(seconds < 90, "notified only after " + seconds + " s");
         require(!site.messages().toString().contains("planned-work"), "notified: " + site.messages());
         AtomicReference<String> refusal = new AtomicReference<>();
         Time.require(

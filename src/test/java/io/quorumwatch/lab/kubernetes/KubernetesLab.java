@@ -25,13 +25,13 @@ public final class KubernetesLab {
     /** Scenarios that run in order on one site, which has the group's name. */
     private record Group(String name, List<Scenario> scenarios) {}
 
-    /** The longest come first. */
+    /** The short ones come last. */
     private static final List<Group> GROUPS = List.of(
-            new Group("nodes", NodeScenarios.ALL),
-            new Group("revisions", RevisionScenarios.ALL),
             new Group("patroni", PatroniScenarios.ALL),
             new Group("installs", InstallScenarios.ALL),
             new Group("scaling", ScalingScenarios.ALL),
+            new Group("nodes", NodeScenarios.ALL),
+            new Group("revisions", RevisionScenarios.ALL),
             new Group("systems", SystemScenarios.ALL),
             new Group("agents", AgentScenarios.ALL),
             new Group("storage", MemberScenarios.ALL),

@@ -63,7 +63,8 @@ final class ScalingScenarios {
         site.apply(site.etcd()
                 .with("- --client-cert-auth", "- --client-cert-auth\n            - --initial-cluster-token=second"));
         site.awaitNotification("history-lost");
-        Time.sleep(Duration.ofSeconds(45));
+        // After a minute, another message withdraws the step that restores the old data.
+        Time.sleep(Duration.ofSeconds(20));
         require(
                 site.messages().equals(List.of("page statefulset-deleted", "warning history-lost")),
                 "notified: " + site.messages());
