@@ -250,7 +250,9 @@ rules:
     for: {warning: 30s, clear-after: 15s}
     summary: autopilot reports an unhealthy node
     description: The leader has lost contact with a node, or the node is too far behind.
-    remedy: Run `vault operator raft autopilot state` to find the node, then check its process and its cluster port.
+    remedy: >-
+      Run `vault operator raft autopilot state` to find the node, then check its process and its cluster port. A node whose host is gone
+      for good still counts towards the quorum, until you take it out with `vault operator raft remove-peer`.
   apply-backlog:
     concern: raft
     value: fsm-pending
