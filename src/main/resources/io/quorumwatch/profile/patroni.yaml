@@ -76,6 +76,7 @@ signals:
   # Not applied-index: while a transaction is open, the flushed WAL can end inside a record, which no replica can replay yet.
   replayed-position: [*replayed, {request: status, field: /xlog/location}]
   replay-paused: [{request: status, field: /xlog/paused, missing: 0}]
+  max-takeover-lag: [{request: config, field: /maximum_lag_on_failover, missing: 1048576}]
   # A replica reports WAL as received before it is flushed, and replays it only afterwards.
   unstored-entries: [{request: status, query: "xlog.received_location > xlog.replayed_location", by-one-member: true}]
   write-activity: [{request: status, field: /xlog/location, only-when-leading: true, by-one-member: true}]

@@ -109,6 +109,28 @@ class PatroniSettingsTest {
         assertThat(advice("a").explanation()).contains(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1048576, no-successor", "9000000, tolerated"})
+    void aSuccessorMustBeWithinTheLagThatPatroniAllows(int limit, String reason) {
+        String config = "'maximum_lag_on_failover': " + limit;
+        for (int second = 1; second <= 3; second++) {
+            now = now.plusSeconds(1);
+            int received = second * 4_000_000;
+            scrape(
+                    "a",
+                    config,
+                    "'role': 'primary', 'xlog': {'location': %d}, 'patroni': {'name': 'a'}"
+                            .formatted(received + 8_000_000));
+            scrape(
+                    "b",
+                    config,
+                    "'role': 'replica', 'xlog': {'received_location': %1$d, 'replayed_location': %1$d}, %2$s"
+                            .formatted(received, STREAMING));
+        }
+
+        assertThat(advice("a").reason().word()).isEqualTo(reason);
+    }
+
     private RestartAdvice advice(String node) {
         return RestartAdvice.of(watch.snapshot(), node, now);
     }

@@ -14,6 +14,25 @@ import org.junit.jupiter.api.Test;
 class RestartRecordingsTest {
 
     @Test
+    void aLearnerThatTheListShowsAsAVoterIsNotCountedOn() {
+        RestartAdvice advice =
+                Replayed.of("findings/etcd/learner-listed-as-voter-modelled").adviceAt(Replayed.END, "m1");
+
+        assertThat(advice.reason()).isEqualTo(Reason.MAJORITY_AT_RISK);
+        assertThat(advice.message()).contains("a learner by its own report, and so not counted: m2");
+    }
+
+    @Test
+    void aRolloutThatRaisesTheQuotaProceedsOneMemberAtATime() {
+        Replayed rollout = Replayed.of("findings/etcd/quota-rollout-modelled");
+
+        assertThat(List.of(rollout.adviceAt(88, "m2"), rollout.adviceAt(128, "m1"), rollout.adviceAt(168, "m0")))
+                .allMatch(RestartAdvice::safe);
+        assertThat(List.of(rollout.adviceAt(92, "m1"), rollout.adviceAt(132, "m0")))
+                .noneMatch(RestartAdvice::safe);
+    }
+
+    @Test
     void membersMayRestartToRaiseAnExhaustedQuota() {
         Replayed full = Replayed.of("findings/etcd/nospace-advice");
 

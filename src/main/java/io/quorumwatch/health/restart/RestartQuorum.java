@@ -277,8 +277,11 @@ final class RestartQuorum {
         return MemberState.of(state, member, now, condition -> conditions.state(condition, member.name()));
     }
 
+    /** A member list can show a learner as a voter while Raft does not count it, so the member must agree that it votes. */
     private boolean participates(ObservedMember voter) {
-        return voter.up() && (role(voter) == MemberState.LEADER || role(voter) == MemberState.FOLLOWER);
+        return voter.up()
+                && !voter.signals().isTrue(Signal.LEARNER)
+                && (role(voter) == MemberState.LEADER || role(voter) == MemberState.FOLLOWER);
     }
 
     /** A lower bound of the voter's links to the given members. A link that names no peer is assumed to lead elsewhere if it can. */

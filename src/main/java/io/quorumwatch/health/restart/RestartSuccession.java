@@ -1,5 +1,6 @@
 package io.quorumwatch.health.restart;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
@@ -15,6 +16,8 @@ import java.util.stream.Collectors;
  */
 record RestartSuccession(
         ClusterState state, ObservedMember target, List<ObservedMember> remaining, Map<Signal, String> settings) {
+
+    private static final String MAX_TAKEOVER_LAG = "max-takeover-lag";
 
     /** The explanation may contain terminology placeholders, and {@code {member}} for the member to be restarted. */
     record Obstacle(Reason reason, List<ObservedMember> members, String explanation) {}
@@ -52,7 +55,32 @@ record RestartSuccession(
         return checkCommits(remaining.stream()
                         .filter(member -> !member.signals().isFalse(Signal.CAN_LEAD))
                         .toList())
-                .or(this::checkReplay);
+                .or(this::checkReplay)
+                .or(this::checkLag);
+    }
+
+    /** Some systems promote no follower that is too far behind, even if it advances. */
+    private Optional<Obstacle> checkLag() {
+        List<ObservedMember> eligible = remaining.stream()
+                .filter(member -> isProven(member, Signal.CAN_LEAD))
+                .toList();
+        if (eligible.isEmpty() || !eligible.stream().allMatch(this::exceedsTakeoverLag)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Obstacle(
+                Reason.NO_SUCCESSOR,
+                eligible,
+                "Further behind than the {term:cluster} allows for a takeover: " + names(eligible)
+                        + ". This ends when one has caught up."));
+    }
+
+    /** Compares with the leader's previous scrape, so that writes between the scrapes of two members do not count as lag. */
+    private boolean exceedsTakeoverLag(ObservedMember follower) {
+        MemberReading earlier = target.previousSuccess();
+        return earlier != null
+                && earlier.signals().get(Signal.COMMIT_INDEX)
+                                - follower.signals().get(Signal.COMMIT_INDEX)
+                        > follower.signals().get(MAX_TAKEOVER_LAG);
     }
 
     /** A successor is chosen by what it has received, so one that does not replay may win over one that does. */

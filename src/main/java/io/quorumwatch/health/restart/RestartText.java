@@ -51,7 +51,8 @@ final class RestartText {
             case NO_SINGLE_LEADER ->
                 render("The {term:cluster} does not have exactly one {term:leader}.") + lacking(Signal.LEADS);
             case MAJORITY_AT_RISK ->
-                "Without " + target.name() + ", " + shortfall() + needs + lacking(Signal.BONDS) + unwatched();
+                "Without " + target.name() + ", " + shortfall() + needs + lacking(Signal.BONDS) + unwatched()
+                        + disputedVotes();
             case ALREADY_DOWN -> target.name() + " is not running, so starting it cannot reduce availability.";
             case ALREADY_FAILING ->
                 target.name() + " serves no clients ("
@@ -110,6 +111,17 @@ final class RestartText {
                 .sorted()
                 .toList();
         return names.isEmpty() ? "" : " Not watched, and so not counted: " + String.join(", ", names) + ".";
+    }
+
+    private String disputedVotes() {
+        List<String> names = quorum.voters().stream()
+                .filter(voter -> voter.signals().isTrue(Signal.LEARNER))
+                .map(ObservedMember::name)
+                .toList();
+        return names.isEmpty()
+                ? ""
+                : " Listed as a voter, but a learner by its own report, and so not counted: " + String.join(", ", names)
+                        + ".";
     }
 
     private String shortfall() {

@@ -1,0 +1,1 @@
+{"clusters": [{"name": "quota", "profile": "etcd", "poll-every": "3s", "members": [{"name": "m0", "metrics": "http://127.91.50.1:2379"}, {"name": "m1", "metrics": "http://127.91.50.2:2379"}, {"name": "m2", "metrics": "http://127.91.50.3:2379"}]}]}
