@@ -58,12 +58,16 @@ final class ScalingScenarios {
     private static String reinstall(Site site) {
         site.begin(site.etcd(), "");
         site.discard();
+        // The warning ends when the new cluster has as many entries as the old one.
+        String url = "https://" + site.address("etcd-0") + ":2379/v3/kv/put";
+        for (int i = 0; i < 400; i++) {
+            site.node.download(url, "{\"key\": \"aw==\"}").join();
+        }
         site.kubectl("delete statefulset,pvc --all --wait=false");
         String paged = site.pagedOnce("statefulset-deleted");
         site.apply(site.etcd()
                 .with("- --client-cert-auth", "- --client-cert-auth\n            - --initial-cluster-token=second"));
         site.awaitNotification("history-lost");
-        // After a minute, another message withdraws the step that restores the old data.
         Time.sleep(Duration.ofSeconds(20));
         require(
                 site.messages().equals(List.of("page statefulset-deleted", "warning history-lost")),
