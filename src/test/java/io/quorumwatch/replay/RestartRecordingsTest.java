@@ -14,6 +14,18 @@ import org.junit.jupiter.api.Test;
 class RestartRecordingsTest {
 
     @Test
+    void aFailedMemberThatIsWronglyConfiguredAsALearnerGetsNoVoterApproved() {
+        Replayed run = Replayed.of("findings/vault/voter-configured-as-learner-modelled");
+
+        assertThat(run.adviceAt(30, "m1").safe()).isTrue();
+        for (int second = 41; second < 90; second++) {
+            assertThat(run.adviceAt(second, "m1").safe())
+                    .as("second %d", second)
+                    .isFalse();
+        }
+    }
+
+    @Test
     void aLearnerThatTheListShowsAsAVoterIsNotCountedOn() {
         RestartAdvice advice =
                 Replayed.of("findings/etcd/learner-listed-as-voter-modelled").adviceAt(Replayed.END, "m1");

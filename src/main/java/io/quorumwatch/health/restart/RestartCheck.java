@@ -201,7 +201,7 @@ final class RestartCheck {
 
     private Optional<RestartAdvice> checkSuccession() {
         return Optional.ofNullable(state.soleLeader(now))
-                .flatMap(new RestartSuccession(state, target, quorum.serving(), policy.settings())::check)
+                .flatMap(new RestartSuccession(state, target, quorum.serving(), policy.settings(), now)::check)
                 .map(obstacle -> advice(
                         obstacle.reason(),
                         names(obstacle.members(), member -> true),

@@ -5,6 +5,8 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,15 +17,45 @@ import java.util.stream.Collectors;
  * A missing signal is no obstacle, unless the profile names the setting behind it.
  */
 record RestartSuccession(
-        ClusterState state, ObservedMember target, List<ObservedMember> remaining, Map<Signal, String> settings) {
+        ClusterState state,
+        ObservedMember target,
+        List<ObservedMember> remaining,
+        Map<Signal, String> settings,
+        Instant now) {
 
+    /** How long a leader may take to lower the failure tolerance that it reports. */
+    private static final Duration TOLERANCE_DELAY = Duration.ofSeconds(30);
+
+    private static final String SPARE_VOTERS = "spare-voters";
     private static final String MAX_TAKEOVER_LAG = "max-takeover-lag";
 
     /** The explanation may contain terminology placeholders, and {@code {member}} for the member to be restarted. */
     record Obstacle(Reason reason, List<ObservedMember> members, String explanation) {}
 
     Optional<Obstacle> check(ObservedMember leader) {
-        return checkVotes(leader).or(() -> checkRoles(leader));
+        return checkVotes(leader).or(this::checkUnverifiedLearners).or(() -> checkRoles(leader));
+    }
+
+    /** Without a member list, only the leader's failure tolerance shows whether a configured learner really had no vote. */
+    private Optional<Obstacle> checkUnverifiedLearners() {
+        if (state.membership().listed()
+                || state.plan().catalogue().metrics(SPARE_VOTERS).isEmpty()) {
+            return Optional.empty();
+        }
+        Instant noticed = now.minus(TOLERANCE_DELAY);
+        List<ObservedMember> failed = state.members().stream()
+                .filter(member ->
+                        !member.equals(target) && !state.membership().voters().contains(member.name()))
+                .filter(member ->
+                        member.failingSince() != null && member.failingSince().isAfter(noticed))
+                .toList();
+        return failed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Obstacle(
+                        Reason.NEEDED_TO_COMMIT,
+                        failed,
+                        "Just failed, and may have had a vote: " + names(failed) + ". Retry after "
+                                + TOLERANCE_DELAY.toSeconds() + " s, when the {term:leader} has noticed."));
     }
 
     private Optional<Obstacle> checkVotes(ObservedMember leader) {
@@ -98,6 +130,7 @@ record RestartSuccession(
                     stalled,
                     "Replay stands still on " + names(stalled) + ", so a takeover from {member} could hang."
                             + " End the queries that block replay, or resume it if it is paused."
+                            + " This ends when replay advances."
                             + alternative));
         }
         List<ObservedMember> unproven = candidates(ReplayProgress.UNPROVEN);
