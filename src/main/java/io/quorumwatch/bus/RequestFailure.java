@@ -31,6 +31,10 @@ public record RequestFailure(
     public static final RequestFailure HANDSHAKE_CLOSED =
             inHandshake(Kind.CLOSED, "it closed the connection during the handshake");
 
+    /** A full proxy and a member that accepts no connection look the same. */
+    public static final RequestFailure PROXY_TIMEOUT =
+            of(Kind.UNREACHABLE, "a new connection through the proxy got no response");
+
     private static final int MAX_DETAIL = 200;
     private static final String OTHER_PROFILE = "the metrics match profile ";
     private static final Pattern STATUS_TEXT = Pattern.compile("status ([1-5]\\d\\d)");

@@ -153,7 +153,8 @@ causes:
       - if: [detail.failure=dns]
         step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
       - >-
-        Find the clients that hold connections to {member} on {host} (`ss -tn state established`) and close them, or raise LimitNOFILE.
+        Test a client from another host. If it works, check the agent's network path and whether its cert-file was revoked. Otherwise find the
+        clients that hold connections to {member} on {host} (`ss -tn state established`) and close them, or raise LimitNOFILE.
         etcd stops accepting clients 150 below its file descriptor limit.
   entries-not-arriving:
     summary: Heartbeats reach a member but entries do not, as when the network drops large packets.

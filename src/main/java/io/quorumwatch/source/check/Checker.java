@@ -18,6 +18,7 @@ import io.quorumwatch.config.Parameters;
 import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -167,13 +168,16 @@ public final class Checker {
         }
         boolean hasOwnCredentials = write != null && write.access().basicUser() != null;
         CheckRun attempt = new CheckRun(shared, spec.kind(), member, target, hasOwnCredentials, run);
-        Future<?> resolved = resolve(attempt);
+        boolean proxied = target.access().client().proxy() != null;
+        // This runs beside the check, whose client does not show whether it timed out on the server or on the way
+        // there.
+        Future<?> route = proxied ? testProxy(run) : VertxInternals.resolve(shared.vertx(), check.host(attempt));
+        CheckResult noRoute = proxied ? CheckResult.of(RequestFailure.PROXY_TIMEOUT) : CheckResult.UNRESOLVED;
         return run.limit(() -> check.run(attempt))
                 .otherwise(CheckResult::of)
                 .map(result -> result.outcome() == Outcome.TIMED_OUT
-                                && (!resolved.succeeded()
-                                        || shared.isResolving().test(target.host()))
-                        ? CheckResult.UNRESOLVED
+                                && (!route.succeeded() || shared.isResolving().test(target.host()))
+                        ? noRoute
                         : result)
                 .compose(result -> explain(result, target))
                 .map(result -> result.outcome() == null
@@ -192,11 +196,12 @@ public final class Checker {
                         : certificateExpiry(target).map(result::withClientCertificateExpiry));
     }
 
-    /** Runs beside the check, whose client does not show whether it timed out on the server or on the resolver. */
-    private Future<?> resolve(CheckRun attempt) {
-        return attempt.endpoint().access().client().proxy() == null
-                ? VertxInternals.resolve(shared.vertx(), check.host(attempt))
-                : Future.succeededFuture();
+    /** Succeeds at any response to a request that needs no work from the member. */
+    private Future<?> testProxy(Runner.Run run) {
+        return new HttpSession(null)
+                .new Exchange(
+                        run, endpoint, shared.files(), () -> shared.connect().apply(endpoint), endpoint::requestTarget)
+                .send(HttpMethod.HEAD, "/", null);
     }
 
     private Future<CheckResult> explain(CheckResult result, Endpoint target) {

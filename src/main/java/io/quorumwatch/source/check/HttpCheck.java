@@ -61,9 +61,12 @@ final class HttpCheck implements Check {
     /** An API's own errors are JSON or, if the profile lists any, among those. */
     private boolean isFromGateway(Response response) {
         String body = response.body().stripLeading();
+        if (body.startsWith("<")) {
+            return response.status() >= SERVER_ERROR;
+        }
         return CheckResult.isGatewayStatus(response.status())
                 && !body.startsWith("{")
-                && (body.startsWith("<") || !http.failed().isEmpty());
+                && !http.failed().isEmpty();
     }
 
     private CheckResult result(Response response, String text) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.source.scrape;
 
 import io.netty.util.NetUtil;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.Failure;
 import io.quorumwatch.internal.VertxInternals;
@@ -13,10 +14,13 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Connects to a host by whichever of its addresses leads there, as browsers do: a client of Vert.x tries the first one alone. Of a host
@@ -31,6 +35,8 @@ final class MemberAddresses {
     /** More addresses than a member has; each may take the whole time that there is for connecting. */
     private static final int MOST = 8;
 
+    private static final long FORMER_TIMEOUT_MILLIS = 500;
+
     private final Vertx vertx;
     private final HttpClientAgent client;
 
@@ -39,6 +45,9 @@ final class MemberAddresses {
 
     /** One entry for each lookup that a connection waits for. */
     private final Queue<String> resolving = new ConcurrentLinkedQueue<>();
+
+    /** The address at which each name last accepted a connection. */
+    private final Map<String, String> lastWorking = new ConcurrentHashMap<>();
 
     MemberAddresses(Vertx vertx, HttpClientAgent client) {
         this.vertx = vertx;
@@ -50,6 +59,39 @@ final class MemberAddresses {
         if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
             return client.connect(options);
         }
+        return resolveAndConnect(options, host, port)
+                .onSuccess(connection -> Optional.ofNullable(connection.remoteAddress())
+                        .map(SocketAddress::hostAddress)
+                        .ifPresent(address -> lastWorking.put(host, address)))
+                .recover(failure ->
+                        checkFormerAddress(options, host, port, failure).compose(Future::failedFuture));
+    }
+
+    /** A name that has left a working address for a dead one proves nothing about the member. Nothing is sent to the former address. */
+    private Future<Throwable> checkFormerAddress(HttpConnectOptions options, String host, int port, Throwable failure) {
+        String former = lastWorking.get(host);
+        if (former == null || Failure.classify(failure).kind() != RequestFailure.Kind.REFUSED) {
+            return Future.succeededFuture(failure);
+        }
+        Throwable moved = new Failure(RequestFailure.of(
+                RequestFailure.Kind.DNS,
+                "the name resolves to an address that refuses connections, while its former address " + former
+                        + " accepts them"));
+        return VertxInternals.resolveUncached(vertx, host)
+                .compose(current -> current.stream()
+                                .anyMatch(
+                                        each -> former.equals(each.getAddress().getHostAddress()))
+                        ? Future.succeededFuture(failure)
+                        : client.connect(new HttpConnectOptions(options)
+                                        .setServer(SocketAddress.inetSocketAddress(port, former)))
+                                .compose(HttpClientConnection::close)
+                                .map(moved))
+                .onFailure(gone -> lastWorking.remove(host, former))
+                .timeout(FORMER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .otherwise(failure);
+    }
+
+    private Future<HttpClientConnection> resolveAndConnect(HttpConnectOptions options, String host, int port) {
         if (!suspect.contains(host)) {
             return awaiting(host, VertxInternals.resolve(vertx, host))
                     .compose(address -> connect(options, port, new InetSocketAddress(address, port)))

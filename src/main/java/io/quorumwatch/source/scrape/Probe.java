@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Failure;
 import io.quorumwatch.source.check.HttpSession;
@@ -62,7 +63,7 @@ final class Probe {
                         : sendRemaining(exchange, responses))
                 .map(done -> new ProbeResult(connection(run.startedAt(), null), responses))
                 .recover(thrown -> connector
-                        .explain(Failure.whileReading(thrown), target, run.startedAt())
+                        .explain(classify(thrown, exchange), target, run.startedAt())
                         .map(failure -> {
                             if (responses.size() < requests.size()) {
                                 responses.put(
@@ -71,6 +72,15 @@ final class Probe {
                             return new ProbeResult(
                                     connection(run.startedAt(), exchange.responded() ? null : failure), responses);
                         }));
+    }
+
+    private RequestFailure classify(Throwable thrown, HttpSession.Exchange exchange) {
+        RequestFailure failure = Failure.whileReading(thrown);
+        return failure.reason() == ScrapeFailure.TIMEOUT
+                        && !exchange.responded()
+                        && target.access().client().proxy() != null
+                ? RequestFailure.PROXY_TIMEOUT
+                : failure;
     }
 
     private Future<HttpSession.Connection> connect(Instant now) {

@@ -261,6 +261,31 @@ class ClientChecksVertxTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, DENIED", "true, TIMED_OUT"})
+    void aTimeoutBehindAProxyIsTheMembersOnlyIfTheProxyWorks(boolean works, Outcome outcome) throws Exception {
+        FakeMember proxy = FakeMember.start(vertx, (socket, request) -> {
+            if (works && request.startsWith("HEAD")) {
+                FakeAnswer.status("404 Not Found", "").write(socket, request);
+            }
+        });
+
+        ClientCheck check = check(
+                "checks: {read: {path: /kv}}", "proxy-url: 'http://127.0.0.1:" + proxy.port() + "',", member.url());
+
+        assertThat(check.outcome()).isEqualTo(outcome);
+    }
+
+    @Test
+    void anErrorPageIsNotTheMembersOwnError() throws Exception {
+        FakeMember proxy = FakeMember.start(
+                vertx, FakeAnswer.body("500 Unable to connect", "", Buffer.buffer("<html>Unable to connect</html>")));
+
+        assertThat(check("checks: {read: {path: /kv}}", "", proxy.metrics().toString())
+                        .fault())
+                .isEqualTo(Fault.UNREACHABLE);
+    }
+
     @Test
     void nothingIsWrittenUnlessTheClusterAllowsIt() throws Exception {
         String profile = "checks: {write: {method: PUT, path: /kv}}";

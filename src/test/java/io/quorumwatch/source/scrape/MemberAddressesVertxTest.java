@@ -1,0 +1,61 @@
+package io.quorumwatch.source.scrape;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.client.Failure;
+import io.quorumwatch.testing.FakeAnswer;
+import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.FakeNameServer;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.http.HttpClientConnection;
+import io.vertx.core.http.HttpConnectOptions;
+import io.vertx.junit5.VertxExtension;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(VertxExtension.class)
+class MemberAddressesVertxTest {
+
+    @Test
+    void aRefusalAtANewAddressIsTheMembersOnlyIfItsFormerAddressIsClosedToo(Vertx servers) throws Exception {
+        FakeNameServer names = FakeNameServer.start(servers);
+        FakeMember member = FakeMember.start(servers, FakeAnswer.page("ok"));
+        Vertx vertx = Vertx.vertx(new VertxOptions()
+                .setAddressResolverOptions(new AddressResolverOptions()
+                        .addServer("127.0.0.1:" + names.port())
+                        .setCacheMaxTimeToLive(1)));
+        try {
+            MemberAddresses addresses = new MemberAddresses(vertx, vertx.createHttpClient());
+            int port = member.port();
+            names.knows("member.test", FakeNameServer.A, FakeNameServer.address("127.0.0.1"));
+            assertThat(failure(addresses, port)).isNull();
+
+            names.knows("member.test", FakeNameServer.A, FakeNameServer.address("127.0.0.9"));
+            Eventually.passes(
+                    "the name is blamed",
+                    Waiting.LIMIT,
+                    () -> assertThat(failure(addresses, port)).isEqualTo(RequestFailure.Kind.DNS));
+
+            member.die();
+            assertThat(failure(addresses, port)).isEqualTo(RequestFailure.Kind.REFUSED);
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    private static RequestFailure.Kind failure(MemberAddresses addresses, int port) {
+        HttpConnectOptions options =
+                new HttpConnectOptions().setHost("member.test").setPort(port);
+        Throwable thrown = catchThrowable(() -> addresses
+                .connect(options, "member.test", port)
+                .compose(HttpClientConnection::close)
+                .await());
+        return thrown == null ? null : Failure.classify(thrown).kind();
+    }
+}
