@@ -16,6 +16,8 @@ import io.quorumwatch.config.ClusterOptions.WriteCheck;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.internal.VertxInternals;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
@@ -44,6 +46,8 @@ public final class Checker {
     private static final String STATE_UNKNOWN = "state-unknown";
 
     private static final Pattern PORT_NUMBER = Pattern.compile("\\d{1,5}");
+
+    private static final Duration PROXY_TEST_DELAY = Duration.ofSeconds(2);
 
     /**
      * What the checks of one cluster share.
@@ -196,12 +200,12 @@ public final class Checker {
                         : certificateExpiry(target).map(result::withClientCertificateExpiry));
     }
 
-    /** Succeeds at any response to a request that needs no work from the member. */
+    /** Succeeds at any response to a request that needs no work from the member. A check that has ended by then sends none. */
     private Future<?> testProxy(Runner.Run run) {
-        return new HttpSession(null)
-                .new Exchange(
-                        run, endpoint, shared.files(), () -> shared.connect().apply(endpoint), endpoint::requestTarget)
-                .send(HttpMethod.HEAD, "/", null);
+        HttpSession.Exchange exchange = new HttpSession(null)
+        .new Exchange(run, endpoint, shared.files(), () -> shared.connect().apply(endpoint), endpoint::requestTarget);
+        return Alarm.after(Timers.of(shared.vertx()), shared.runs().clock(), PROXY_TEST_DELAY)
+                .compose(slow -> exchange.send(HttpMethod.HEAD, "/", null));
     }
 
     private Future<CheckResult> explain(CheckResult result, Endpoint target) {
