@@ -84,7 +84,8 @@ causes:
       restarts: named
       step: >-
         If you are changing ZIPNET_MIN_PARTICIPANTS or another setting that determines the group, finish the change: restart {detail.remaining}
-        with the new value, one at a time. No round finalizes until all servers agree. If the change was a mistake, leave those running, and
+        with the new value, one at a time, each only when the previous one runs again.
+        No round finalizes until all servers agree. If the change was a mistake, leave those running, and
         restore the former settings on the servers that have restarted (committee secret, universe, heartbeat, instance and minimum).
   wrong-group:
     remedy: >-
