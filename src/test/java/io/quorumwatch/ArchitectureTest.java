@@ -403,6 +403,19 @@ class ArchitectureTest {
     }
 
     @Test
+    void historiesReadLinksFromThePicture() {
+        noClasses()
+                .that()
+                .resideInAPackage("io.quorumwatch.state")
+                .and()
+                .doNotBelongToAnyOf(ObservedMember.class)
+                .should()
+                .callMethodWhere(target(owner(belongToAnyOf(ObservedMember.class, MemberReading.class)))
+                        .and(target(nameMatching("linkTo|currentLinkTo"))))
+                .check(CLASSES);
+    }
+
+    @Test
     void onlyTheClusterStateDerivesThePicture() {
         noClasses()
                 .that()

@@ -1,6 +1,7 @@
 package io.quorumwatch.bus;
 
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public record RequestFailure(
     public static final RequestFailure PROXY_TIMEOUT =
             of(Kind.UNREACHABLE, "a new connection through the proxy got no response");
 
+    private static final Set<Integer> GATEWAY_ERRORS = Set.of(502, 503, 504);
     private static final int MAX_DETAIL = 200;
     private static final String OTHER_PROFILE = "the metrics match profile ";
     private static final Pattern STATUS_TEXT = Pattern.compile("status ([1-5]\\d\\d)");
@@ -129,6 +131,11 @@ public record RequestFailure(
 
     private static RequestFailure inHandshake(Kind kind, String detail) {
         return new RequestFailure(kind, ScrapeFailure.TLS, 0, null, null, detail, null);
+    }
+
+    /** Whether a proxy or a container's published port fails in this way when it cannot reach the server. So may the server itself. */
+    public boolean mayComeFromProxy() {
+        return reason == ScrapeFailure.CLOSED || GATEWAY_ERRORS.contains(status);
     }
 
     /** Recovers the type from the text that releases up to 0.3.0 wrote. Only for their recordings, messages and constructors. */

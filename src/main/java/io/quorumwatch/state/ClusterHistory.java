@@ -5,6 +5,8 @@ import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.picture.LinkState;
+import io.quorumwatch.state.picture.PeerLinks;
 import io.quorumwatch.state.picture.Picture;
 import java.time.Instant;
 import java.util.Collection;
@@ -105,7 +107,7 @@ public final class ClusterHistory {
             group.forEach(this::trackOutage);
             member.classifyInterruption(reading, plan.catalogue().topology() != Topology.MESH);
             if (changed) {
-                links.forEach(link -> link.update(observedAt));
+                links.forEach(link -> link.update(picture().links(), observedAt));
             }
         }
         return changed;
@@ -132,7 +134,7 @@ public final class ClusterHistory {
             removed.remove(member);
             return;
         }
-        PeerLinks peers = PeerLinks.of(state, member.observed());
+        PeerLinks peers = picture().links().peersOf(member.name());
         member.outage().accept(peers, observedAt);
         if (peers.allLost() && Objects.equals(isRemoved(member), true)) {
             removed.add(member);
@@ -175,10 +177,10 @@ public final class ClusterHistory {
         return proven ? true : null;
     }
 
-    private static boolean countsOnlyOthers(ObservedMember leader, ObservedMember member) {
+    private boolean countsOnlyOthers(ObservedMember leader, ObservedMember member) {
         double size = leader.current(Signal.COMMITTEE_SIZE);
         return (size == 1 || leader.current(Signal.BONDS) + 1 == size)
-                && !Objects.equals(leader.currentLinkTo(member), true);
+                && picture().links().reported(leader.name(), member.name()) != LinkState.UP;
     }
 
     public WatchPlan plan() {

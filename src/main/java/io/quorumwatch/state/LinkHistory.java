@@ -1,5 +1,7 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.state.picture.LinkGraph;
+import io.quorumwatch.state.picture.LinkState;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,8 +56,8 @@ public final class LinkHistory {
         return links;
     }
 
-    void update(Instant at) {
-        State next = observe();
+    void update(LinkGraph graph, Instant at) {
+        State next = observe(graph);
         if (next == state) {
             return;
         }
@@ -79,16 +81,20 @@ public final class LinkHistory {
         since = at;
     }
 
-    private State observe() {
-        Boolean atFirst = first.observed().currentLinkTo(second.observed());
-        Boolean atSecond = second.observed().currentLinkTo(first.observed());
-        if (atFirst == null || atSecond == null) {
+    private State observe(LinkGraph graph) {
+        LinkState atFirst = reported(graph, first, second);
+        LinkState atSecond = reported(graph, second, first);
+        if (atFirst == LinkState.UNKNOWN || atSecond == LinkState.UNKNOWN) {
             return State.UNKNOWN;
         }
-        if (atFirst) {
-            return atSecond ? State.UP : State.DOWN_AT_SECOND;
+        if (atFirst == LinkState.UP) {
+            return atSecond == LinkState.UP ? State.UP : State.DOWN_AT_SECOND;
         }
-        return atSecond ? State.DOWN_AT_FIRST : State.DOWN;
+        return atSecond == LinkState.UP ? State.DOWN_AT_FIRST : State.DOWN;
+    }
+
+    private static LinkState reported(LinkGraph graph, MemberHistory end, MemberHistory peer) {
+        return end.observed().up() ? graph.reported(end.name(), peer.name()) : LinkState.UNKNOWN;
     }
 
     /** The link as conditions name it. */

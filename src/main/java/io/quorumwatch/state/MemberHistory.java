@@ -75,7 +75,8 @@ public final class MemberHistory {
         Instant at = state.reading().answeredAt();
         double links = observed.current(Signal.BONDS);
         fullyLinkedAt = links >= known - 1 ? at : fullyLinkedAt;
-        boolean incomplete = observed.signals().isFalse(Signal.IN_GROUP) || links < PeerLinks.possible(state);
+        boolean incomplete = observed.signals().isFalse(Signal.IN_GROUP)
+                || links < state.picture(at).links().possibleLinks();
         completeSince = Instants.since(completeSince, !incomplete, at);
         if (settledAt == null && completeSince != null) {
             // A round that was lost to a start is reported only when its deadline passes.

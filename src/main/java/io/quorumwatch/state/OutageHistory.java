@@ -3,6 +3,7 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.state.picture.PeerLinks;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;

@@ -56,7 +56,8 @@ public final class RefusalHistory {
     public void accept(ClusterState state) {
         double links = state.reading().signals().get(Signal.BONDS);
         Instant at = state.reading().answeredAt();
-        linkedSince = Instants.since(linkedSince, links > 0 && links >= PeerLinks.possible(state), at);
+        linkedSince = Instants.since(
+                linkedSince, links > 0 && links >= state.picture(at).links().possibleLinks(), at);
         if (linkedSince != null) {
             linkedAt = at;
             settledAt = at.isBefore(linkedSince.plus(MemberHistory.SETTLE_TIME)) ? settledAt : at;

@@ -4,10 +4,11 @@ import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.state.picture.LinkGraph;
+import io.quorumwatch.state.picture.LinkState;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +59,7 @@ public final class Replication {
             behindSince = null;
             awaitsEntries = false;
         } else {
-            double target = leader == null || isCut(member, leader)
+            double target = leader == null || isCut(linksOf(state), member.name(), leader.name())
                     ? Double.NaN
                     : leader.signals().get(signal);
             awaitsEntries = Double.isNaN(target)
@@ -83,19 +84,26 @@ public final class Replication {
                         .anyMatch(check -> check.kind() == Kind.WRITE && CheckFailure.timedOut(check));
     }
 
-    private static boolean isCut(ObservedMember member, ObservedMember leader) {
-        return !leader.name().equals(member.name())
-                && (Objects.equals(member.linkTo(leader), false) || Objects.equals(leader.linkTo(member), false));
+    private static boolean isCut(LinkGraph links, String member, String leader) {
+        return !leader.equals(member)
+                && (links.reported(member, leader) == LinkState.DOWN
+                        || links.reported(leader, member) == LinkState.DOWN);
+    }
+
+    private static LinkGraph linksOf(ClusterState state) {
+        return state.picture(state.reading().answeredAt()).links();
     }
 
     /** NaN unless all links to responding peers are up both ways: where one is down, the others may be failing too. */
     private static double highestLinkedIndex(ClusterState state, ObservedMember member, Signal signal) {
+        LinkGraph links = linksOf(state);
         double highest = Double.NEGATIVE_INFINITY;
         for (ObservedMember peer : state.members()) {
             if (peer.up()
                     && !peer.name().equals(member.name())
                     && state.membership().group().contains(peer.name())) {
-                boolean linked = Objects.equals(member.linkTo(peer), true) && Objects.equals(peer.linkTo(member), true);
+                boolean linked = links.reported(member.name(), peer.name()) == LinkState.UP
+                        && links.reported(peer.name(), member.name()) == LinkState.UP;
                 highest = Math.max(highest, linked ? peer.signals().get(signal) : Double.NaN);
             }
         }

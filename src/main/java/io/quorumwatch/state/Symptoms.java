@@ -87,10 +87,13 @@ final class Symptoms {
         }
         if (signals.isTrue(Signal.LEADS)) {
             return plan.needsQuorum()
-                    && signals.get(Signal.BONDS) + 1 < cluster.membership().majority();
+                    && picture.links().reportOf(member.name()).count() + 1
+                            < cluster.membership().majority();
         }
         ObservedMember leader = cluster.soleLeader(now);
-        return leader == null ? nobodyLeads() : Objects.equals(member.linkTo(leader), false);
+        return leader == null
+                ? nobodyLeads()
+                : picture.links().reported(member.name(), leader.name()) == LinkState.DOWN;
     }
 
     /**
@@ -181,7 +184,7 @@ final class Symptoms {
         ObservedMember leader = cluster.soleLeader(now);
         return member.increase(Signal.APPLIED_INDEX) > 0
                 && leader != null
-                && (leader.equals(member) || Objects.equals(leader.linkTo(member), true));
+                && (leader.equals(member) || picture.links().reported(leader.name(), member.name()) == LinkState.UP);
     }
 
     /** Whether the member's own metrics or alarms say that clients cannot use it. */

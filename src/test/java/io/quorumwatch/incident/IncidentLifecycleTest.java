@@ -127,9 +127,10 @@ class IncidentLifecycleTest {
         assertThat(committee.ledger.isUrgent()).as("it is repeated").isFalse();
         committee.parts("[1, 1, 1]");
         assertThat(committee.ledger.isUrgent()).as("the bonds form other parts").isTrue();
+        committee.bonds(0, "m1", "m3").passes(3);
         var unused = review();
         assertThat(Objects.requireNonNull(committee.ledger.open()).causes())
-                .anyMatch(cause -> cause.next().contains("[1, 1, 1]"));
+                .anyMatch(cause -> cause.next().contains("m1 | m3"));
         committee.calms("member-lagging", "m1");
         assertThat(review()).isNull();
         committee.calms("member-lagging", "m1");

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
@@ -14,7 +15,9 @@ import io.quorumwatch.state.ClusterHistory;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.MemberHistory;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Partitions;
 import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.picture.LinkGraph;
 import io.quorumwatch.state.picture.Picture;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +40,8 @@ public final class CaseFile {
     private final Beginning beginning = new Beginning();
     private final MissingEdges missingEdges = new MissingEdges();
     private List<MemberCase> committee = List.of();
-    private CommitteeShape shape = CommitteeShape.of(null);
+    private CommitteeShape shape = new CommitteeShape(false, List.of(), Partitions.NONE);
+    private @Nullable LinkGraph shapedFrom;
     private List<Maintenance> windows = List.of();
 
     public CaseFile(WatchPlan plan) {
@@ -100,6 +104,9 @@ public final class CaseFile {
         if (member.inCommittee()) {
             beginning.look(this, reading.answeredAt());
             missingEdges.look(committee, reading.answeredAt());
+            if (stands(Condition.PARTITION) || !picture().links().equals(shapedFrom)) {
+                trackShape(reading.answeredAt());
+            }
         }
         return changed;
     }
@@ -123,22 +130,29 @@ public final class CaseFile {
 
     /** Stores a verdict that is not in the cluster's table, and returns whether it is a change. */
     public boolean hear(Verdict verdict) {
-        trackPartition(verdict);
-        return verdicts.hear(verdict);
+        boolean changed = verdicts.hear(verdict);
+        if (Condition.PARTITION.isOf(verdict)) {
+            trackShape(verdict.at());
+        }
+        return changed;
     }
 
     /** Adopts the cluster's next verdict table, and returns whether it is a change. */
     public boolean accept(TableChange change) {
-        if (change.update().concern() == Concern.BOND) {
-            change.published().forEachRemaining(this::trackPartition);
+        boolean changed = verdicts.accept(change);
+        if (changed && change.update().concern() == Concern.BOND) {
+            trackShape(change.update().at());
         }
-        return verdicts.accept(change);
+        return changed;
     }
 
-    private void trackPartition(Verdict verdict) {
-        if (Condition.PARTITION.isOf(verdict)) {
-            shape = shape.next(verdict);
-            missingEdges.hear(verdict, shape);
+    private void trackShape(Instant at) {
+        Verdict partition = verdicts.of(Condition.PARTITION, null);
+        if (partition != null) {
+            shapedFrom = picture().links();
+            boolean known = shapedFrom.isKnown() && partition.state() != VerdictState.UNKNOWN;
+            shape = shape.next(shapedFrom, known, StandingVerdicts.stands(partition));
+            missingEdges.hear(partition.saidAt(at), shape);
         }
     }
 

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.state.Link;
 import io.quorumwatch.state.Partitions;
+import io.quorumwatch.state.picture.LinkGraph;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the members of a consensus group are connected. The evidence of {@code partition} is decoded here, once.
+ * How the members of a consensus group are connected, by the picture.
  *
  * @param known whether the condition can be evaluated at present
  * @param missingLinks the links that are down between two responding members
@@ -29,7 +30,12 @@ public record CommitteeShape(boolean known, List<Link> missingLinks, Partitions 
         this(known, links(missingEdges), parse(fragments));
     }
 
-    /** The shape in the latest verdict on {@code partition}, which is null before the first. */
+    /**
+     * The shape in the evidence of a verdict on {@code partition}.
+     *
+     * @deprecated use {@link CaseFile#shape()}
+     */
+    @Deprecated
     public static CommitteeShape of(@Nullable Verdict partition) {
         if (partition == null) {
             return new CommitteeShape(false, List.of(), Partitions.NONE);
@@ -69,9 +75,20 @@ public record CommitteeShape(boolean known, List<Link> missingLinks, Partitions 
     }
 
     /**
-     * The shape after the next verdict. A member that only counts its links may count dead ones, so that no shape fits all counts. The last
-     * known shape is then kept while the condition is active.
+     * The shape in the next graph. A member that only counts its links may count dead ones, so that no shape fits all counts. The last
+     * known shape is then kept while {@code partition} is active.
      */
+    CommitteeShape next(LinkGraph links, boolean known, boolean active) {
+        CommitteeShape next = new CommitteeShape(known, links.missing(), links.partitions());
+        return next.isSplit() || !next.missingLinks.isEmpty() || !active ? next : this;
+    }
+
+    /**
+     * The shape after the next verdict.
+     *
+     * @deprecated use {@link CaseFile#shape()}
+     */
+    @Deprecated
     public CommitteeShape next(Verdict partition) {
         CommitteeShape next = of(partition);
         return next.isSplit() || !next.missingLinks.isEmpty() || !StandingVerdicts.stands(partition) ? next : this;

@@ -14,9 +14,6 @@ public final class LastLook {
     /** The start of the error of a scrape that returned another system's metrics. The name of that system's profile follows. */
     public static final String OTHER_PROFILE = "the metrics match profile ";
 
-    /** What a gateway answers when it does not reach the member. */
-    private static final Set<Integer> GATEWAY_ERRORS = Set.of(502, 503, 504);
-
     private static final Set<Integer> WRONG_ENDPOINT = Set.of(400, 404, 405);
 
     private final @Nullable MemberReading reading;
@@ -62,7 +59,8 @@ public final class LastLook {
      * process may do the same, so this says nothing without its peers.
      */
     public boolean mayBeAStandIn() {
-        return failure() == ScrapeFailure.CLOSED || GATEWAY_ERRORS.contains(status());
+        RequestFailure cause = cause();
+        return cause != null && cause.mayComeFromProxy();
     }
 
     /** The profile that fits the response, if the configured one does not. */

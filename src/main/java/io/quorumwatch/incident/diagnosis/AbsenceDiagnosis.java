@@ -34,7 +34,7 @@ final class AbsenceDiagnosis implements Diagnosis {
     private static boolean hasLeft(MemberCase member) {
         return member.history().observed().signals().get(Departures.LEAVING) == 1
                 && !ProcessFacts.respondsWithError(member)
-                && !PeerFacts.backTo(member);
+                && !member.isRelinked();
     }
 
     private static Hypothesis left(MemberCase member) {
@@ -61,10 +61,10 @@ final class AbsenceDiagnosis implements Diagnosis {
     private static Hypothesis stopped(CaseFile file, MemberCase member, Instant now) {
         String name = member.name();
 
-        boolean standIn = !member.gone() && ProcessFacts.isGone(file, member);
+        boolean standIn = !member.gone() && member.presence().hasEnded();
         // Who has no bonds leaves no peers who could tell.
         boolean untold = !member.inCommittee()
-                && ProcessFacts.mayBeGone(member)
+                && member.presence().has(Presence.Witness.STAND_IN)
                 && file.committee().stream().anyMatch(MemberCase::answers);
         Fact refuses = Fact.of(
                 Truth.seen(member.looked(), member.gone() || standIn || untold),
@@ -80,7 +80,7 @@ final class AbsenceDiagnosis implements Diagnosis {
             required.add(Fact.unknown(
                     () -> "whether " + name + " has stopped or is only unreachable (no peer reports on it)"));
         }
-        boolean kept = PeerFacts.keptTo(file, member, now);
+        boolean kept = PeerFacts.keptTo(member);
         // Who was missing from the beginning and comes up is among its peers a moment before its own page is looked at
         // again.
         boolean comes =
@@ -91,7 +91,7 @@ final class AbsenceDiagnosis implements Diagnosis {
                             ? "its peers have kept their " + file.term("links") + " to it"
                             : "peers report " + file.term("links") + " to it")));
         }
-        boolean tooEarly = wasThere.isTrue() && PeerFacts.keptSoFar(file, member, now);
+        boolean tooEarly = wasThere.isTrue() && PeerFacts.keptSoFar(member);
         if (tooEarly) {
             // That it ran before tells nothing of a page that alone is gone.
             required.add(wasThere);
@@ -144,7 +144,7 @@ final class AbsenceDiagnosis implements Diagnosis {
 
     private static Fact runsElsewhere(CaseFile file, MemberCase member) {
         return Fact.of(
-                PeerFacts.backTo(member),
+                member.isRelinked(),
                 () -> "all peers have " + file.term("links") + " to " + member.name() + " again",
                 () -> "not all peers have " + file.term("links") + " to " + member.name() + " again");
     }

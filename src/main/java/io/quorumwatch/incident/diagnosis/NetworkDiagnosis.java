@@ -26,12 +26,11 @@ final class NetworkDiagnosis {
         boolean known = shape.known();
         String fragments = shape.fragments();
         List<String> edges = shape.missingEdges();
-        // The judge repeats its evidence every few seconds: of what begins with one link, newer pages show more.
+        // Counts can show that more links are missing before they show which.
         boolean grows = edges.size() == 1
                 && file.missingEdges().areSeveralOnPages()
                 && file.missingEdges().isNoRemainder(edges.get(0), now);
-        String alone = grows ? file.missingEdges().aloneOnPages() : null;
-        boolean parted = file.stands(Condition.PARTITION) && (shape.isSplit() || alone != null);
+        boolean parted = file.stands(Condition.PARTITION) && shape.isSplit();
         boolean inPart =
                 known && !linksOnly && file.stands(Condition.PARTITION) && !parted && (edges.size() > 1 || grows);
         // Where counts of bonds fit several shapes, what the sides do tells that there are two.
@@ -44,9 +43,7 @@ final class NetworkDiagnosis {
                 (inPart && !twoSides) || leaderless ? Truth.UNKNOWN : Truth.seen(known, parted || twoSides),
                 () -> fragments != null
                         ? "the " + file.term("cluster") + " is split into partitions: " + fragments
-                        : twoSides
-                                ? "links are down, and members are committing independently"
-                                : alone + " has no " + file.term("link") + " to any other reachable member",
+                        : "links are down, and members are committing independently",
                 () -> "all reachable members are connected",
                 () -> inPart
                         ? "whether a partition is forming: " + Fact.list(edges)

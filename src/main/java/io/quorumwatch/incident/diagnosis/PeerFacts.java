@@ -6,16 +6,15 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
-import io.quorumwatch.state.OutageHistory;
-import io.quorumwatch.state.PeerLinks;
-import io.quorumwatch.state.picture.LinkGraph;
+import io.quorumwatch.state.picture.PeerLinks;
+import io.quorumwatch.state.picture.Presence.Witness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a member's peers show of it while it does not respond. */
+/** States what the picture and the logs of a member's peers show of it. */
 public final class PeerFacts {
 
     /** A logged link timeout this close to the start of an outage belongs to it. */
@@ -50,19 +49,18 @@ public final class PeerFacts {
                 : List.of();
     }
 
-    /** Whether all responding peers have kept their links throughout the outage, which has outlasted the peer timeout. */
-    static boolean keptTo(CaseFile file, MemberCase member, Instant now) {
-        return neverMissed(file, member) && timedOut(file, member, now);
+    /** Whether its peers have been linked to it throughout its outage. They also link to one that returns, before it is scraped. */
+    static boolean keptTo(MemberCase member) {
+        return member.presence().has(Witness.PEERS_LINKED) && neverMissed(member);
     }
 
-    /** Whether they have kept them, but would have in any case because the peer timeout has not passed. */
-    static boolean keptSoFar(CaseFile file, MemberCase member, Instant now) {
-        return neverMissed(file, member) && !timedOut(file, member, now);
+    /** Whether they have been, but would have in any case because the peer timeout has not passed. */
+    static boolean keptSoFar(MemberCase member) {
+        return member.presence().has(Witness.PEERS_LINKED_SO_FAR) && neverMissed(member);
     }
 
-    /** Whether all responding peers are linked to it again, so that it runs at another address. */
-    static boolean backTo(MemberCase member) {
-        return member.isRelinked();
+    private static boolean neverMissed(MemberCase member) {
+        return !member.history().outage().wasMissed() && loggedDrop(member) == null;
     }
 
     /** What {@link #keptSoFar} leaves open. */
@@ -84,7 +82,7 @@ public final class PeerFacts {
     }
 
     private static PeerLinks peers(CaseFile file, MemberCase member) {
-        return PeerLinks.of(file.state(), member.history().observed());
+        return file.picture().links().peersOf(member.name());
     }
 
     private static @Nullable Instant loggedDrop(MemberCase member) {
@@ -95,19 +93,5 @@ public final class PeerFacts {
                         && Duration.between(dropped, since).abs().compareTo(SAME_OUTAGE) < 0
                 ? dropped
                 : null;
-    }
-
-    private static boolean neverMissed(CaseFile file, MemberCase member) {
-        OutageHistory outage = member.history().outage();
-        return outage.since() != null
-                && member.inCommittee()
-                && !outage.wasMissed()
-                && loggedDrop(member) == null
-                && peers(file, member).allKept();
-    }
-
-    private static boolean timedOut(CaseFile file, MemberCase member, Instant now) {
-        Instant since = member.history().outage().since();
-        return since != null && !now.isBefore(since.plus(LinkGraph.lossShowsWithin(file.plan())));
     }
 }

@@ -187,7 +187,7 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay, Instant now
                 verdict.evidence().get("missing") instanceof Number missing && missing.intValue() > 0
                         ? Truth.of(missing.intValue() <= lacked(members))
                         : Truth.UNKNOWN;
-            case PARTITION -> isTheirs(verdict, members);
+            case PARTITION -> areOthersConnected(members);
             case ROUND_STALL, PARTICIPANTS_ZERO -> Truth.of(roundsWaitFor(members));
             default -> Truth.FALSE;
         };
@@ -203,8 +203,8 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay, Instant now
     }
 
     /** Whether the others are connected with one another. */
-    private static Truth isTheirs(Verdict partition, Set<String> members) {
-        CommitteeShape shape = CommitteeShape.of(partition);
+    private Truth areOthersConnected(Set<String> members) {
+        CommitteeShape shape = file.shape();
         if (shape.isSplit()) {
             return Truth.of(!shape.parts().isEmpty() && shape.partsWithout(members) <= 1);
         }
@@ -215,8 +215,7 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay, Instant now
 
     /** Whether these are the only members that rounds depend on and that are down or starting. */
     private boolean roundsWaitFor(Set<String> members) {
-        Verdict partition = file.verdicts().of(Condition.PARTITION, null);
-        if (partition != null && file.stands(Condition.PARTITION) && isTheirs(partition, members) != Truth.TRUE) {
+        if (file.stands(Condition.PARTITION) && areOthersConnected(members) != Truth.TRUE) {
             return false;
         }
         boolean waits = false;

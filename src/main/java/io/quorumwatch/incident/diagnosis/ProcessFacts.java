@@ -2,12 +2,10 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
-import io.quorumwatch.state.picture.Presence;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -22,23 +20,6 @@ public final class ProcessFacts {
     public static final Duration JOINS_WITHIN = Duration.ofSeconds(15);
 
     private ProcessFacts() {}
-
-    /**
-     * Whether the member does not run: the picture shows it as stopped; or its peers have lost it, and somebody else takes its connections, or its name is
-     * gone, as a container's is when it ends.
-     */
-    public static boolean isGone(CaseFile file, MemberCase member) {
-        // Only in a mesh do the peers' links not depend on the agent's own scrapes.
-        boolean mayBeProxy = respondsWithServerError(member) && file.state().topology() == Topology.MESH;
-        return member.presence().kind() == Presence.Kind.STOPPED
-                || ((mayBeGone(member) || mayBeProxy)
-                        && PeerFacts.lostTo(file, member).isTrue());
-    }
-
-    /** Whether it may have ended, as far as that shows without its peers. */
-    static boolean mayBeGone(MemberCase member) {
-        return member.look().mayBeAStandIn() || lostItsName(member);
-    }
 
     /** Whether its own process responds, although not with anything usable. */
     static boolean respondsWithError(@Nullable MemberCase member) {

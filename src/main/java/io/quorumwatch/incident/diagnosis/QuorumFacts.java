@@ -4,7 +4,8 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
-import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.state.picture.Picture;
+import io.quorumwatch.state.picture.Presence;
 import io.quorumwatch.state.picture.Quorum;
 import io.quorumwatch.state.picture.Voters;
 import java.time.Instant;
@@ -17,18 +18,19 @@ final class QuorumFacts {
 
     /** Adds the detail {@code needed}, which names the voters to start, if the step's member is among them. */
     static Step withNeededVoters(Step step, CaseFile file, Instant now) {
-        Quorum quorum = file.state().picture(now).quorum();
+        Picture picture = file.state().picture(now);
+        Quorum quorum = picture.quorum();
         Voters voters = quorum.voters();
         if (!quorum.applies() || voters.total() < 2 || (quorum.isHeld() && quorum.isShortByCount())) {
             return step;
         }
-        List<MemberCase> missing = file.committee().stream()
-                .filter(member -> file.state().membership().voters().contains(member.name()))
-                .filter(member -> member.looked() && !member.answers() && !PeerFacts.keptTo(file, member, now))
+        List<Presence> missing = picture.group().stream()
+                .filter(member -> file.state().membership().voters().contains(member.member()))
+                .filter(member -> !member.runs() && member.since() != null)
                 .toList();
         List<String> stopped = missing.stream()
-                .filter(member -> ProcessFacts.isGone(file, member))
-                .map(MemberCase::name)
+                .filter(Presence::hasEnded)
+                .map(Presence::member)
                 .sorted()
                 .toList();
         int spare = voters.total() - voters.majority();

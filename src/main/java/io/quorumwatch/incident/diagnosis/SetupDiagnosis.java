@@ -101,10 +101,10 @@ final class SetupDiagnosis implements Diagnosis {
         if (member.page() != null) {
             return Optional.empty();
         }
-        if (member.look().suggestsOtherScheme() && !ProcessFacts.isGone(file, member)) {
+        if (member.look().suggestsOtherScheme() && !member.presence().hasEnded()) {
             return Optional.of(proven(Cause.WRONG_SCHEME, failure, Step.of(Cause.WRONG_SCHEME, member)));
         }
-        if (member.gone() && PeerFacts.keptTo(file, member, now)) {
+        if (member.gone() && PeerFacts.keptTo(member)) {
             String evidence = failure + ", but its peers have " + file.term("links") + " to every member";
             return Optional.of(proven(Cause.WRONG_ADDRESS, evidence, Step.of(Cause.WRONG_ADDRESS, member)));
         }

@@ -59,7 +59,7 @@ final class StandstillDiagnosis implements Diagnosis {
         if (!hung && file.nobodyAnswers() && file.members().size() > 1) {
             required.add(nobodyResponds(member));
         }
-        boolean tooEarly = !hung && PeerFacts.keptSoFar(file, member, now);
+        boolean tooEarly = !hung && PeerFacts.keptSoFar(member);
         if (tooEarly) {
             required.add(PeerFacts.awaitsTimeout(file, member));
         }
@@ -77,7 +77,7 @@ final class StandstillDiagnosis implements Diagnosis {
                                 burstsFact(member, now),
                                 worksOn(member),
                                 ProcessFacts.answersUnusably(member),
-                                answersItsPeers(file, member, now)),
+                                answersItsPeers(file, member)),
                         () -> wake(file, member, tooEarly)
                                 .with("elected_externally", file.state().topology() == Topology.EXTERNAL))
                 .provenBy(
@@ -141,9 +141,9 @@ final class StandstillDiagnosis implements Diagnosis {
     }
 
     /** Whoever stands still, or hardly gets to run, answers nobody. */
-    private static Fact answersItsPeers(CaseFile file, MemberCase member, Instant now) {
+    private static Fact answersItsPeers(CaseFile file, MemberCase member) {
         return Fact.of(
-                member.look().isSilent() && PeerFacts.keptTo(file, member, now),
+                member.look().isSilent() && PeerFacts.keptTo(member),
                 () -> "its peers have kept their " + file.term("links") + " to " + member.name()
                         + ", so it responds to them",
                 () -> "its peers have not kept their " + file.term("links") + " to " + member.name() + " for long");
@@ -187,14 +187,14 @@ final class StandstillDiagnosis implements Diagnosis {
         if (bursts.isTrue() || !member.look().isSilent()) {
             return bursts;
         }
-        Fact peers = answersItsPeers(file, member, now);
+        Fact peers = answersItsPeers(file, member);
         return peers.isTrue() ? peers : worksOn(member);
     }
 
     private static Hypothesis starved(CaseFile file, MemberCase member, Instant now) {
         Instant silent = member.look().isSilent() ? member.failingSince() : null;
         Instant trouble = silent == null ? inThisLife(member, now) : silent;
-        boolean answersItsPeers = answersItsPeers(file, member, now).isTrue();
+        boolean answersItsPeers = answersItsPeers(file, member).isTrue();
         Fact noRestart = Starting.concerns(member) && !answersItsPeers
                 ? Starting.isOver(file, member, now)
                 : Fact.of(

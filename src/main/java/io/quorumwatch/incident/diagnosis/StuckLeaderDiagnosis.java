@@ -36,7 +36,7 @@ final class StuckLeaderDiagnosis implements Diagnosis {
         boolean stuck = leader != null
                 && leader.look().isSilent()
                 && file.state().failsUnderUnseenLeader(now)
-                && PeerFacts.keptTo(file, leader, now);
+                && PeerFacts.keptTo(leader);
         return stuck ? leader : null;
     }
 

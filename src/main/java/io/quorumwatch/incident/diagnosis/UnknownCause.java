@@ -71,7 +71,7 @@ final class UnknownCause {
             return ProcessFacts.answersUnusably(member).text();
         }
         return "scraping " + member.name() + " fails: " + member.look().failureText()
-                + (PeerFacts.backTo(member) ? ", but all peers have " + file.term("links") + " to it" : "");
+                + (member.isRelinked() ? ", but all peers have " + file.term("links") + " to it" : "");
     }
 
     static List<String> lateMembers(Verdict verdict) {
@@ -107,7 +107,7 @@ final class UnknownCause {
                 return Step.of(
                         member.look().failure() == ScrapeFailure.TLS ? "unknown.tls" : "unknown.bad-response", member);
             }
-            if (member != null && PeerFacts.backTo(member)) {
+            if (member != null && member.isRelinked()) {
                 return Step.of("unknown.moved", member);
             }
             if (member != null

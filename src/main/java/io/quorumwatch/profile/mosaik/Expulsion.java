@@ -7,7 +7,6 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
-import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,8 +33,8 @@ record Expulsion(Fact refused, Fact alone) {
                         + ")");
         double bonds = member.signal(Signal.BONDS);
         // Where nobody else runs there is nobody to expel it, and no bond to be had.
-        boolean last =
-                file.committee().stream().allMatch(peer -> peer.equals(member) || ProcessFacts.isGone(file, peer));
+        boolean last = file.committee().stream()
+                .allMatch(peer -> peer.equals(member) || peer.presence().hasEnded());
         Fact alone = Fact.of(
                 Truth.seen(!Double.isNaN(bonds), bonds == 0 && !last),
                 () -> member.name() + " is running and has had no bond since "

@@ -100,6 +100,29 @@ public final class LinkGraph {
         return end == null ? LinkReport.NONE : end.previous();
     }
 
+    /** What the latest scrapes of the member's peers say about their links to it. */
+    public PeerLinks peersOf(String member) {
+        List<LinkReport> reports = ends.values().stream()
+                .filter(end -> !end.name().equals(member))
+                .map(end -> end.failures() == 0 ? end.report() : LinkReport.NONE)
+                .toList();
+        return PeerLinks.of(member, reports, size);
+    }
+
+    /** How many links a running member can have: one to each peer that does not refuse connections. */
+    public int possibleLinks() {
+        int links = size - 1;
+        for (LinkEnd end : ends.values()) {
+            links -= end.presence().has(Presence.Witness.REFUSES) ? 1 : 0;
+        }
+        return links;
+    }
+
+    /** What one member said by name about its link to another, in its latest successful scrape. */
+    public LinkState reported(String member, String peer) {
+        return reportOf(member).namedLinkTo(peer);
+    }
+
     /** The link between two members, by both ends if they are joined, and else by the one that is. */
     public LinkState between(String one, String other) {
         LinkEnd first = joinedEnd(one);

@@ -63,11 +63,17 @@ public final class LinkReport {
 
     /** A peer that is not named has no link, unless one of the links may lead to it without the agent knowing. */
     public LinkState to(String peer) {
+        LinkState link = namedLinkTo(peer);
+        return link == LinkState.UNKNOWN && complete ? LinkState.DOWN : link;
+    }
+
+    /** Like {@link #to}, but unknown for every peer that it does not name. */
+    public LinkState namedLinkTo(String peer) {
         Boolean up = named.get(peer);
-        if (up != null) {
-            return up ? LinkState.UP : LinkState.DOWN;
+        if (up == null) {
+            return LinkState.UNKNOWN;
         }
-        return complete ? LinkState.DOWN : LinkState.UNKNOWN;
+        return up ? LinkState.UP : LinkState.DOWN;
     }
 
     /** The number of its links; NaN if it does not report that. */

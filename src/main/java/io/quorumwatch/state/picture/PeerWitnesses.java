@@ -3,7 +3,6 @@ package io.quorumwatch.state.picture;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.PeerLinks;
 import io.quorumwatch.state.picture.Presence.Witness;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +56,7 @@ final class PeerWitnesses {
         if (refusing.contains(member) && counted > 0) {
             return Optional.of(counted == refusing.size() ? Witness.PEERS_LINKED : Witness.PEERS_LINKED_TO_SOME);
         }
-        PeerLinks links = PeerLinks.of(state, member);
+        PeerLinks links = linksTo(member);
         if ((!refusing.contains(member) && isNamedAsLinked(member))
                 || (!member.stopped() && links.allKept() && isCountedByAll(member))) {
             return Optional.of(Witness.PEERS_LINKED);
@@ -65,7 +64,18 @@ final class PeerWitnesses {
         // A cluster that needs no majority derives its links from the agent's own scrapes, so its peers are no second
         // witness.
         boolean lost = links.lost() > 0 && links.kept() + 1 < state.membership().majority();
-        return lost ? Optional.of(Witness.PEERS_LOST) : Optional.empty();
+        if (lost) {
+            return Optional.of(Witness.PEERS_LOST);
+        }
+        return links.allKept() && !isCountedByAll(member) ? Optional.of(Witness.PEERS_LINKED_SO_FAR) : Optional.empty();
+    }
+
+    private PeerLinks linksTo(ObservedMember member) {
+        List<LinkReport> reports = group.stream()
+                .filter(peer -> !peer.equals(member))
+                .map(peer -> peer.up() ? LinkReport.of(state, peer.lastSuccess()) : LinkReport.NONE)
+                .toList();
+        return PeerLinks.of(member.name(), reports, state.membership().size());
     }
 
     /** How many members that refuse connections are linked, without its being known which. */

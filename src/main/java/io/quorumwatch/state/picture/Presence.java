@@ -52,10 +52,14 @@ public record Presence(
         REFUSES,
         /** Its scrapes fail in another way, such as a timeout. */
         SCRAPE_FAILS,
+        /** What may be a proxy fails in its place, or its name is gone, as a container's is when it ends. */
+        STAND_IN,
         /** A client check through it has passed since its scrapes began to fail. */
         CHECK_PASSES,
         /** Peers are still linked to it after the peer timeout. */
         PEERS_LINKED,
+        /** All peers are still linked to it, as they would be in any case until the peer timeout. */
+        PEERS_LINKED_SO_FAR,
         /** Peers count links to some of the members that refuse connections, and do not say to which. */
         PEERS_LINKED_TO_SOME,
         /** Peers have lost their links to it, and too few for a majority have kept theirs. */
@@ -93,6 +97,11 @@ public record Presence(
     /** Whether it is gone for others too: stopped or lost. */
     public boolean isGone() {
         return kind == Kind.STOPPED || kind == Kind.LOST;
+    }
+
+    /** Whether its process has ended: it is stopped, or its peers have lost it and its address leads elsewhere. */
+    public boolean hasEnded() {
+        return kind == Kind.STOPPED || (has(Witness.STAND_IN) && has(Witness.PEERS_LOST));
     }
 
     /** Whether its scrapes neither succeed nor are refused, so that they show nothing. */

@@ -1,6 +1,9 @@
 package io.quorumwatch.state.picture;
 
+import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Lifecycle;
@@ -29,7 +32,7 @@ final class Presences {
         unidentified = peers.unidentified();
         List<Presence> weighed = new ArrayList<>();
         for (ObservedMember member : state.members()) {
-            weighed.add(member.reachable(now) ? responding(member) : missing(member, peers));
+            weighed.add(member.reachable(now) ? responding(member) : missing(state, member, peers));
         }
         List<Presence> outlasted = weighed.stream()
                 .filter(each -> each.isGone() && state.membership().voters().contains(each.member()))
@@ -63,7 +66,7 @@ final class Presences {
                 member.config().pod());
     }
 
-    private static Presence missing(ObservedMember member, PeerWitnesses peers) {
+    private static Presence missing(ClusterState state, ObservedMember member, PeerWitnesses peers) {
         Set<Witness> evidence = EnumSet.noneOf(Witness.class);
         Instant since = member.failingSince();
         if (since == null) {
@@ -73,6 +76,9 @@ final class Presences {
             evidence.add(member.stopped() ? Witness.REFUSES : Witness.SCRAPE_FAILS);
             if (member.lastSuccess() == null) {
                 evidence.add(Witness.NEVER_RESPONDED);
+            }
+            if (mayHaveStandIn(state, member)) {
+                evidence.add(Witness.STAND_IN);
             }
             if (passedCheckAfter(member, since)) {
                 evidence.add(Witness.CHECK_PASSES);
@@ -94,6 +100,19 @@ final class Presences {
                 Claim.of(member.signals()),
                 member.scrapeFailure(),
                 pod);
+    }
+
+    private static boolean mayHaveStandIn(ClusterState state, ObservedMember member) {
+        RequestFailure failure = member.scrapeFailure();
+        if (failure == null) {
+            return false;
+        }
+        // etcd's grpc-proxy responds with 500. Only in a mesh can the peers show that it is not the member itself.
+        boolean inMesh =
+                state.topology() == Topology.MESH && state.membership().group().contains(member.name());
+        return failure.mayComeFromProxy()
+                || (failure.status() == 500 && inMesh)
+                || (failure.reason() == ScrapeFailure.DNS && member.lastSuccess() != null);
     }
 
     private static boolean passedCheckAfter(ObservedMember member, Instant time) {

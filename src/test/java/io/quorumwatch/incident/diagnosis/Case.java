@@ -283,6 +283,20 @@ public final class Case {
         return each(new String[] {name}, state -> state.links.put(peer, up));
     }
 
+    /** From the next scrape on, every member names its links. These, such as {@code m1->m2}, are down at both ends, and the others up. */
+    public Case cuts(String... links) {
+        List<String> down = List.of(links);
+        List<String> group = members.keySet().stream().filter(plan::inCommittee).toList();
+        for (String one : group) {
+            group.stream()
+                    .filter(other -> !other.equals(one))
+                    .forEach(other ->
+                            link(one, other, !down.contains(one + "->" + other) && !down.contains(other + "->" + one)));
+            bonds(Collections.frequency(members.get(one).links.values(), true), one);
+        }
+        return this;
+    }
+
     /** Exactly these lead. */
     public Case leads(String... names) {
         members.values().forEach(state -> state.signals.computeIfPresent(Signal.LEADS, (signal, leads) -> 0.0));

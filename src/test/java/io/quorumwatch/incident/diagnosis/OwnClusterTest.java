@@ -69,7 +69,7 @@ class OwnClusterTest {
                 .passes(15)
                 .parts("[2, 1]")
                 .ranking()
-                .begins(NETWORK_PARTITION, LIKELY)
+                .begins(NETWORK_PARTITION, LIKELY, "m3")
                 .doesNotName(WRONG_GROUP);
     }
 }

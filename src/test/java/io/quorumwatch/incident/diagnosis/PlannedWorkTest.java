@@ -149,10 +149,11 @@ class PlannedWorkTest {
     void thatTheOthersMissTheMemberIsPartOfTheWorkOnIt() {
         committee
                 .isWorkedOn(600, false, "m2")
-                .isSilent("m2")
+                .bonds(0, "m2")
                 .bonds(1, "m1", "m3")
                 .passes(5);
         committee
+                .fires("bond-missing", "m2", Severity.PAGE, Map.of("missing", 2))
                 .fires("bond-missing", "m1", Severity.PAGE, Map.of("missing", 1))
                 .fires("watcher-blind", null, Severity.PAGE, Map.of("unseen", List.of("m2")))
                 .fires(
@@ -162,6 +163,8 @@ class PlannedWorkTest {
                         Map.of("fragment_members", List.of(List.of("m1", "m3"), List.of("m2")), "fragments", "[2, 1]"));
         assertThat(told()).isEmpty();
         committee
+                .bonds(0, "m1", "m3")
+                .passes(3)
                 .fires("bond-missing", "m1", Severity.PAGE, Map.of("missing", 2))
                 .fires("partition", null, Severity.PAGE, Map.of("missing_edges", List.of("m1->m3")))
                 .fires("watcher-blind", null, Severity.PAGE, Map.of("unseen", List.of("m2", "m3")));
@@ -218,10 +221,14 @@ class PlannedWorkTest {
         assertThat(review()).isNull();
         assertThat(told(Objects.requireNonNull(committee.ledger.open()))).isEmpty();
 
-        committee.fires("partition", null, Severity.PAGE, Map.of("missing_edges", List.of("m1->m3")));
+        committee
+                .bonds(0, "m1", "m3")
+                .passes(3)
+                .fires("partition", null, Severity.PAGE, Map.of("missing_edges", List.of("m1->m3")));
         assertThat(told()).containsExactly("partition");
         committee.fires("partition", null, Severity.PAGE, Map.of("missing_edges", List.of()));
-        assertThat(told()).containsExactly("partition");
+        var unused = review();
+        assertThat(told(Objects.requireNonNull(committee.ledger.open()))).containsExactly("partition");
     }
 
     @Test

@@ -99,6 +99,10 @@ class RunbookDoubleFaultTest {
         well(Case.beginning(5))
                 .isSilent("m5")
                 .bonds(1, "m1", "m2", "m3", "m4")
+                .link("m1", "m2", true)
+                .link("m2", "m1", true)
+                .link("m3", "m4", true)
+                .link("m4", "m3", true)
                 .leads("m1", "m3")
                 .passes(20)
                 .parts("[2, 2]")
@@ -229,7 +233,9 @@ class RunbookDoubleFaultTest {
     @ParameterizedTest
     @MethodSource("stories")
     void theOrderOfTheMembersHasNoSay(Function<Case, Case> story) {
+        // A link is named in configuration order.
         Assertions.assertThat(ranks(story.apply(well(Case.backwards(5)))))
+                .map(rank -> rank.replaceAll("(m\\d)->(m\\d)", "$2->$1"))
                 .isEqualTo(ranks(story.apply(well(Case.beginning(5)))));
     }
 

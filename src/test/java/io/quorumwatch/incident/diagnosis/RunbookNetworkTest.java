@@ -28,12 +28,7 @@ class RunbookNetworkTest {
     void whoeverDoesNotAnswerHidesNoPartitionWhenOneSideOnlyIsBondedToIt() {
         Case five = Case.of(5)
                 .isSilent("m1")
-                .bonds(2, "m3", "m4", "m5")
-                .bonds(1, "m2")
-                .link("m2", "m1", true)
-                .link("m3", "m1", false)
-                .link("m4", "m1", false)
-                .link("m5", "m1", false)
+                .cuts("m1->m3", "m1->m4", "m1->m5", "m2->m3", "m2->m4", "m2->m5")
                 .passes(20)
                 .fires(
                         "partition",
@@ -65,7 +60,7 @@ class RunbookNetworkTest {
                 .fires("leader-multiple")
                 .ranking()
                 .begins(NETWORK_PARTITION, VERY_LIKELY)
-                .knows(NETWORK_PARTITION, "the committee is split into partitions: [3, 2]")
+                .knows(NETWORK_PARTITION, "the committee is split into partitions: m1, m2, m3 | m4, m5")
                 .knows(NETWORK_PARTITION, "several members claim to be leader: m1, m4")
                 .doesNotKnow(NETWORK_PARTITION, "whether any member is refused")
                 .guesses(NETWORK_PARTITION)
@@ -99,7 +94,7 @@ class RunbookNetworkTest {
                 .passes(5)
                 .parts("[4, 1]")
                 .ranking()
-                .begins(NETWORK_PARTITION, LIKELY);
+                .begins(NETWORK_PARTITION, LIKELY, "m5");
     }
 
     /** A member that counts bonds which the other side does not have leaves no shape that fits all counts: seen of mosaik after 30 s. */
@@ -117,7 +112,7 @@ class RunbookNetworkTest {
                 .fires("leader-multiple")
                 .ranking()
                 .begins(NETWORK_PARTITION, VERY_LIKELY)
-                .knows(NETWORK_PARTITION, "the committee is split into partitions: [3, 1, 1]");
+                .knows(NETWORK_PARTITION, "the committee is split into partitions: m1, m2, m3 | m4 | m5");
     }
 
     @Test
@@ -176,7 +171,7 @@ class RunbookNetworkTest {
                 .passes(200)
                 .splitsOffTheThirdFor(20)
                 .ranking()
-                .begins(NETWORK_PARTITION, VERY_LIKELY);
+                .begins(NETWORK_PARTITION, VERY_LIKELY, "m3");
     }
 
     @Test
@@ -259,13 +254,13 @@ class RunbookNetworkTest {
     }
 
     @Test
-    void whetherOthersFollowIsUnknownWhereNoPageTellsOfBonds() {
+    void noLinkIsBlamedWhereNoScrapeShowsLinks() {
         Case.of(3)
                 .hides(Signal.BONDS, "m1", "m2", "m3")
                 .passes(30)
                 .lacks("m1->m3")
                 .ranking()
-                .begins(LINK_CUT, POSSIBLE, "m1->m3");
+                .doesNotName(LINK_CUT, NETWORK_PARTITION);
     }
 
     /** The judge repeats its evidence every five seconds; the pages are newer. */
@@ -277,7 +272,7 @@ class RunbookNetworkTest {
         parts.link("m2", "m3", false)
                 .passes(1)
                 .ranking()
-                .begins(NETWORK_PARTITION, LIKELY)
+                .begins(NETWORK_PARTITION, LIKELY, "m3")
                 .doesNotName(LINK_CUT);
     }
 
@@ -291,7 +286,7 @@ class RunbookNetworkTest {
                 .passes(1)
                 .ranking()
                 .begins(NETWORK_PARTITION, POSSIBLE)
-                .doesNotKnow(NETWORK_PARTITION, "the latest scrapes show more links down")
+                .doesNotKnow(NETWORK_PARTITION, "m1->m3, m2->m3 are down")
                 .doesNotName(LINK_CUT);
     }
 
@@ -311,7 +306,7 @@ class RunbookNetworkTest {
     @Test
     void twoLinksAreCutOnceNoOtherHasFollowedInTheTimeThatBondsTakeToBeGivenUp() {
         Case cut = Case.of(5)
-                .bonds(3, "m1", "m2", "m4", "m5")
+                .cuts("m1->m2", "m4->m5")
                 .passes(20)
                 .lacks("m1->m2", "m4->m5")
                 .passes(7);
@@ -349,17 +344,19 @@ class RunbookNetworkTest {
         frozen.answers("m2").bonds(0, "m2").passes(10).parts("[2, 1]");
         frozen.ranking().goesOnOrBegins(NETWORK_PARTITION, POSSIBLE);
 
-        frozen.passes(70).ranking().begins(NETWORK_PARTITION, LIKELY);
+        frozen.passes(70).ranking().begins(NETWORK_PARTITION, LIKELY, "m2");
     }
 
     @Test
     void twoLinksThatAreLeftOfAPartitionAreNotCutByThemselvesForAWhile() {
-        Case heals = Case.of(5).bonds(3, "m1", "m2", "m4", "m5").passes(20).parts("[3, 2]");
-        heals.passes(5)
-                .lacks("m1->m4", "m1->m5", "m2->m5")
+        Case heals = Case.of(5)
+                .cuts("m1->m4", "m1->m5", "m2->m4", "m2->m5", "m3->m4", "m3->m5")
+                .passes(20)
+                .parts("[3, 2]");
+        heals.cuts("m1->m4", "m1->m5", "m2->m5")
                 .passes(5)
-                .lacks("m1->m4", "m2->m5")
-                .passes(69);
+                .cuts("m1->m4", "m2->m5")
+                .passes(70);
         heals.ranking().doesNotName(LINK_CUT);
         heals.passes(1).ranking().goesOnOrBegins(LINK_CUT, VERY_LIKELY);
     }
@@ -492,19 +489,19 @@ class RunbookNetworkTest {
                 .leads("m1", "m3")
                 .passes(15)
                 .fires("leader-multiple");
-        for (String sizes : List.of("[3, 2]", "[2, 2, 1]")) {
-            parted.parts(sizes)
-                    .ranking()
-                    .begins("attestation-expired", VERY_LIKELY, "m4")
-                    .goesOn(NETWORK_PARTITION, VERY_LIKELY);
-        }
-        Map<String, Object> named = Map.of(
-                "fragments",
-                "[2, 2, 1]",
-                "fragment_members",
-                List.of(List.of("m1", "m2"), List.of("m3", "m5"), List.of("m4")));
-        parted.fires("partition", null, Severity.PAGE, named).ranking().goesOn(NETWORK_PARTITION, VERY_LIKELY);
-        parted.parts("[4, 1]").ranking().doesNotName(NETWORK_PARTITION);
+        parted.parts("[2, 2, 1]")
+                .ranking()
+                .begins("attestation-expired", VERY_LIKELY, "m4")
+                .goesOn(NETWORK_PARTITION, VERY_LIKELY);
+        parted.cuts("m1->m3", "m1->m5", "m2->m3", "m2->m5", "m4->m1", "m4->m2", "m4->m3", "m4->m5")
+                .passes(3)
+                .ranking()
+                .goesOn(NETWORK_PARTITION, VERY_LIKELY);
+        parted.cuts("m4->m1", "m4->m2", "m4->m3", "m4->m5")
+                .passes(3)
+                .parts("[4, 1]")
+                .ranking()
+                .doesNotName(NETWORK_PARTITION);
     }
 
     @Test
@@ -620,7 +617,7 @@ class RunbookNetworkTest {
     @Test
     void severalLinksThatAreMissingInAConnectedCommitteeMayBeAPartition() {
         Case.of(4)
-                .bonds(2, "m1", "m2", "m3", "m4")
+                .cuts("m1->m4", "m2->m3")
                 .passes(5)
                 .lacks("m1->m4", "m2->m3")
                 .ranking()
@@ -672,7 +669,7 @@ class RunbookNetworkTest {
                 .splitsOffTheThirdFor(15)
                 .fires("leader-multiple")
                 .ranking()
-                .begins(NETWORK_PARTITION, VERY_LIKELY)
+                .begins(NETWORK_PARTITION, VERY_LIKELY, "m3")
                 .doesNotName(SPLIT_AT_START);
     }
 
@@ -791,7 +788,7 @@ class RunbookNetworkTest {
                 .answers("m1", "m2", "m3", "aggregator")
                 .splitsOffTheThirdFor(20)
                 .ranking()
-                .begins(NETWORK_PARTITION, VERY_LIKELY);
+                .begins(NETWORK_PARTITION, VERY_LIKELY, "m3");
     }
 
     @Test

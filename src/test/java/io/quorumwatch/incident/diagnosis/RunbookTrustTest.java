@@ -162,7 +162,7 @@ class RunbookTrustTest {
                 .logs("m1", EventKind.BOND_FORMED, "m2")
                 .splitsOffTheThirdFor(15)
                 .ranking()
-                .begins(NETWORK_PARTITION, VERY_LIKELY)
+                .begins(NETWORK_PARTITION, VERY_LIKELY, "m3")
                 .doesNotName("attestation-expired", "attestation-refused", "clock-skew", "image-mismatch");
     }
 
@@ -204,8 +204,8 @@ class RunbookTrustTest {
     @Test
     void theLogOfALonelyMemberIsAWitnessOnceItMustHaveTriedAgain() {
         Case lonely = Case.of(3).logs("m3", EventKind.LOG_FOLLOWED).passes(1).splitsOffTheThirdFor(67);
-        lonely.ranking().begins(NETWORK_PARTITION, VERY_LIKELY).goesOn("attestation-refused", POSSIBLE, "m3");
-        lonely.passes(5).ranking().begins(NETWORK_PARTITION, VERY_LIKELY).doesNotName("attestation-refused");
+        lonely.ranking().begins(NETWORK_PARTITION, VERY_LIKELY, "m3").goesOn("attestation-refused", POSSIBLE, "m3");
+        lonely.passes(5).ranking().begins(NETWORK_PARTITION, VERY_LIKELY, "m3").doesNotName("attestation-refused");
     }
 
     @Test
@@ -214,7 +214,7 @@ class RunbookTrustTest {
                 .passes(30)
                 .splitsOffTheThirdFor(15)
                 .ranking()
-                .begins(NETWORK_PARTITION, VERY_LIKELY)
+                .begins(NETWORK_PARTITION, VERY_LIKELY, "m3")
                 .saysNothingOf("unauthorized")
                 .doesNotName("attestation-expired", "attestation-refused", "clock-skew", "image-mismatch");
     }
@@ -377,7 +377,7 @@ class RunbookTrustTest {
         healed.passes(5).ranking().doesNotName("attestation-expired", "attestation-refused", "clock-skew");
         healed.splitsOffTheThirdFor(15)
                 .ranking()
-                .begins(NETWORK_PARTITION, VERY_LIKELY)
+                .begins(NETWORK_PARTITION, VERY_LIKELY, "m3")
                 .doesNotName("attestation-expired");
     }
 
