@@ -76,7 +76,9 @@ causes:
       - if: [database-full]
         restarts: any
         unless: &data-in-doubt [corruption-alarm, revision-diverged, quorum-lost, leader-absent]
-        intro: Free space in the database, then disarm the alarm.
+        intro: >-
+          Check first that --quota-backend-bytes is not lower on {member} than on its peers. Otherwise free space in the database, then
+          disarm the alarm.
         backup: &snapshot >-
           Point etcdctl at one voter and take a backup, outside etcd's volume, with `etcdctl snapshot save backup-$(date +%s).db`.
         destructive:
@@ -171,6 +173,7 @@ causes:
   cluster-reset:
     summary: One member was restarted as a cluster of its own, as with --force-new-cluster, and the others are gone.
     proof: It restarted, lists itself as the only member, and no other member responds.
+    scope: cluster
     explains: [member-down, crash-loop, connectivity, leadership, history, progress]
     before: member-stopped
     remedy:
@@ -329,12 +332,13 @@ remedies:
 
 headlines:
   client-overload: "{subjects} {is} overloaded by expensive requests"
-  database-full: the database {has} reached its quota
+  database-full: the database of {subjects} {has} reached its quota
+  database-full.cluster: the database {has} reached its quota
   data-corrupted: etcd's consistency check {has} failed
   revision-diverged: the {term:members} {are} holding different data
   apply-stalled: "{subjects} {is} not applying committed entries"
   snapshot-in-transfer: "{subjects} {is} catching up from a snapshot"
-  cluster-reset: one {term:member} {has} restarted as a new {term:cluster}
+  cluster-reset: "{subjects} {has} restarted as a new {term:cluster}"
   cluster-id-mismatch: "{subjects} {has} failed to join, perhaps because of another cluster id"
   entries-not-arriving: entries {are} not reaching {subjects}
   peer-certificate-invalid: the peer certificate of {subjects} {is} invalid

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param when conditions that show it; empty if only a Java diagnosis finds it
  * @param explains conditions that it can produce, including {@code when}
  * @param likelihood how well a firing {@code when} condition supports it
- * @param clusterWide whether it has no subject, even if its condition has one
+ * @param clusterWide whether it explains the conditions of every member. One with {@code when} then has no subject
  * @param dataAtRisk whether its conditions rank first among equally severe ones and ignore maintenance windows
  * @param replaces the cause that it stands in for on members of {@code role}
  * @param logEvents log events whose latest line is listed as evidence

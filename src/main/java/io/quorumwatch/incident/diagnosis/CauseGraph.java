@@ -62,7 +62,8 @@ record CauseGraph(CaseFile file) {
         if (!explains(cause, condition)) {
             return false;
         }
-        if (member == null || member.name().equals(symptom.subject())) {
+        CauseSpec spec = file.runbook().cause(cause);
+        if (member == null || member.name().equals(symptom.subject()) || (spec != null && spec.clusterWide())) {
             return true;
         }
         if (Condition.MEMBER_NOT_SERVING.isOf(symptom) && failsAlone(symptom, member, now)) {

@@ -40,7 +40,12 @@ public final class OwnClusterDiagnosis implements Diagnosis {
                         () -> member.name()
                                 + " restarted and no other member responds, so it may hold the only copy of the data");
                 hypotheses.add(new Hypothesis(
-                                RESET, null, List.of(alone), List.of(onlyCopy), List.of(), () -> Step.of(RESET, member))
+                                RESET,
+                                member.name(),
+                                List.of(alone),
+                                List.of(onlyCopy),
+                                List.of(),
+                                () -> Step.of(RESET, member))
                         .provenIf(isOnlyMember(member)));
             } else {
                 hypotheses.add(new Hypothesis(

@@ -378,8 +378,8 @@ causes:
       - {if: [detail.fault=filtered], check: *port}
       - if: [detail.fault=timeout]
         check: >-
-          {detail.error} Check the disk of {member} on {host} (`df`, `iostat -x 1 5`, `dmesg | tail`), any synchronous standby or audit device
-          that writes wait for, and the load from clients. {log:error|warn|timed out}.
+          {detail.error} Check the server processes of {member} on {host} (`ps -eo pid,stat,wchan,args`; state T is stopped), its disk (`df`,
+          `iostat -x 1 5`, `dmesg | tail`), any synchronous standby or audit device that writes wait for, and the load from clients. {log:error|warn|timed out}.
       - check: "{detail.error} Start from that error. {log:error|warn|timed out}."
   unknown:
     summary: No known cause matches the evidence.

@@ -158,8 +158,9 @@ class ProofTest {
                 Case.of("etcd", 3).firesFor("m1", "database-full").ranking().proves("database-full");
 
         assertThat(ranking.causes.get(0).next().lines())
-                .startsWith("Free space in the database, then disarm the alarm.")
+                .startsWith(
+                        "Check first that --quota-backend-bytes is not lower on m1 than on its peers. Otherwise free space in the database, then disarm the alarm.")
                 .extracting(line -> line.substring(0, 2))
-                .containsExactly("Fr", "1.", "2.", "3.", "4.", "5.", "6.");
+                .containsExactly("Ch", "1.", "2.", "3.", "4.", "5.", "6.");
     }
 }
