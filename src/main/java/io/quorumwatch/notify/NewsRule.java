@@ -71,7 +71,8 @@ record NewsRule(boolean everyChange, Duration absenceGrace) {
         }
         boolean renamed =
                 next.channel().equals(Channel.INCIDENT) && !before.watched().equals(after.watched());
-        return renamed || leftWindow(before, after);
+        // An unplanned outage lifts every window, and its page has said so.
+        return renamed || (leftWindow(before, after) && !Outages.pages(before));
     }
 
     /** Returns how long each difference from the latest message must last to be news. */

@@ -100,6 +100,17 @@ class AlertChangesTest {
     }
 
     @Test
+    void symptomsThatLeaveTheirWindowDuringAPagedOutageAreNoNews() {
+        IncidentCondition notReady = Trouble.firing("cluster-not-ready", Severity.PAGE);
+        fire(notReady, WARNING);
+        fire(notReady, planned(WARNING));
+        fire(notReady, WARNING);
+
+        assertThat(world.slack.news()).containsExactly("kv page");
+        assertThat(world.webhook.messages).hasSize(1);
+    }
+
+    @Test
     void aWindowDoesNotEscalateAnOpenWarning() {
         fire(WARNING);
         fire(planned(OUTAGE), planned(WARNING));
