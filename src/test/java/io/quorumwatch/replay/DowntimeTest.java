@@ -88,6 +88,24 @@ class DowntimeTest {
     }
 
     @Test
+    void theFailoversOfARolloutThatReplacesItsPodsAreNoRepeatedOutages() {
+        cluster.noticeSeconds = 7;
+        for (int pod = 1; pod <= 4; pod++) {
+            Member leader = cluster.leader;
+            leader.fault = Fault.FROZEN;
+            run(14);
+            cluster.watch.replace(leader.name);
+            repair();
+            run(26);
+        }
+
+        assertThat(cluster.watch.clusterState().downtime().periods()).hasSize(4);
+        assertThat(cluster.watch.incidents())
+                .flatMap(Incident::conditions)
+                .noneMatch(each -> each.condition().equals("outages-repeated"));
+    }
+
+    @Test
     void aFollowerThatFailsIsNoDowntime() {
         cluster.anyFollower().fault = Fault.FROZEN;
         run(40);

@@ -14,6 +14,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.ProfileVocabulary;
@@ -111,6 +112,16 @@ class VirtualWatch {
     /** The member's log is read from now on. */
     void follow(String member) {
         Optional.ofNullable(cluster.follow(member, now)).ifPresent(agent::accept);
+    }
+
+    /** The member leaves the configuration and returns, as a pod does when it is replaced. */
+    void replace(String member) {
+        List<MemberConfig> all = config.members();
+        for (List<MemberConfig> members :
+                List.of(all.stream().filter(each -> !each.name().equals(member)).toList(), all)) {
+            cluster.change(members);
+            agent.change(List.of(cluster.plan()));
+        }
     }
 
     /** Another agent takes over, which knows of the one before it what survives a restart. */

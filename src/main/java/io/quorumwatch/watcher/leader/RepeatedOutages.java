@@ -61,7 +61,11 @@ final class RepeatedOutages {
             return name != null;
         }
         Instant restartedAt = leader.lifecycle().startedAt();
+        // A replaced pod returns as a member without a history.
+        Instant firstScrape = leader.connectivity().firstSuccessAt();
         return leader.stopped()
+                || firstScrape == null
+                || firstScrape.isAfter(period.from())
                 || (restartedAt != null && restartedAt.isAfter(period.from()))
                 || state.approvals().stream().anyMatch(each -> each.member().equals(name));
     }
