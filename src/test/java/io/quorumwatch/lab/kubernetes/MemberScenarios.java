@@ -50,15 +50,10 @@ final class MemberScenarios {
         try (Undo budget = () -> site.kubectl("delete pdb none")) {
             site.kubectl("wait pdb/none --for jsonpath={.status.expectedPods}=3 --timeout 50s");
             await(
-                    "the guard approves what the budget refuses",
-                    () -> site.evict("etcd-0").status() == 429
-                            && site.advice("etcd-1").has("reservation"));
-            long began = Time.now();
-            Time.require(
-                    "the reservation is released",
-                    Duration.ofMinutes(1),
-                    () -> !site.advice("etcd-1").has("reservation"));
-            return "the unused reservation was released after " + (Time.now() - began) / 1000 + " s";
+                    "the guard names the budget",
+                    () -> site.evict("etcd-0").body().toString().contains("(disruption-budget)"));
+            require(!site.advice("etcd-1").has("reservation"), "reserved: " + site.advice("etcd-1"));
+            return "the eviction was refused without a reservation";
         }
     }
 

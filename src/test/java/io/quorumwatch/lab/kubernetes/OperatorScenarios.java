@@ -41,7 +41,9 @@ final class OperatorScenarios {
         switchOver(site, primary, replicas(site, primary).get(0));
         recreate(site, primary);
         require(site.kept(before) == 0, "a pod was not replaced");
-        return size + " pods replaced in " + (Time.now() - began) / 1000 + " s; " + site.quiet();
+        String replaced = size + " pods replaced in " + (Time.now() - began) / 1000 + " s; ";
+        // Without a third pod, no member serves reads during a switchover to a replica that has only just started.
+        return replaced + (size > 2 ? site.quiet() : site.unnotified());
     }
 
     /** A drain keeps evicting the primary, which a budget holds, while the operator moves the successor and switches over. */

@@ -325,6 +325,12 @@ final class Site implements AutoCloseable {
     }
 
     String quiet() {
+        String result = unnotified();
+        require(observer.unhealthy.get() == 0, "/health was 503 " + observer.unhealthy + " times");
+        return result + ", no 503";
+    }
+
+    String unnotified() {
         await(
                 "the reservation has ended",
                 () -> pods().keySet().stream()
@@ -332,8 +338,7 @@ final class Site implements AutoCloseable {
         await("every member is back", () -> cluster().path("incident").isNull());
         Time.sleep(Duration.ofSeconds(10));
         require(observer.notifications.isEmpty(), "notified: " + observer.notifications);
-        require(observer.unhealthy.get() == 0, "/health was 503 " + observer.unhealthy + " times");
-        return "no notification, no 503";
+        return "no notification";
     }
 
     String undisturbed() {
