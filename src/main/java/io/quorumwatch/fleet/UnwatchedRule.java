@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class UnwatchedRule {
 
     /** The default pending period of {@code cluster-not-ready}. The agents that remain may not have the cluster's thresholds. */
-    static final Duration PENDING = Duration.ofSeconds(60);
+    static final Duration PENDING =
+            Objects.requireNonNull(Condition.CLUSTER_NOT_READY.page()).fixed();
 
     private static final String KEY = Condition.CLUSTER_NOT_READY.key();
 

@@ -37,7 +37,8 @@ final class OutageRule {
     static final Duration PROVEN_PENDING = Duration.ofSeconds(10);
 
     /** The default pending period of the condition, which is left for a cluster that the agent cannot see. */
-    private static final Duration UNSEEN_PENDING = Duration.ofSeconds(60);
+    private static final Duration UNSEEN_PENDING =
+            Objects.requireNonNull(CONDITION.page()).fixed();
 
     private static final Set<String> FAILING_SERVICE = Stream.of(Service.Reason.values())
             .filter(reason -> new Service(reason, null).fails())

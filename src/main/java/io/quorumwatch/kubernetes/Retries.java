@@ -24,7 +24,7 @@ final class Retries {
         return share.compareTo(MAX_WAIT) < 0 ? share : MAX_WAIT;
     }
 
-    /** Whoever evicts must expect a budget's refusal, and retries by itself. */
+    /** A caller that evicts must expect a budget's refusal, and retries by itself. */
     static boolean waits(Removal removal, Decision decision) {
         return decision.kind() == Kind.DEFERRED && !removal.isEviction() && !removal.dryRun();
     }
