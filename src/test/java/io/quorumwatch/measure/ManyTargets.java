@@ -90,10 +90,14 @@ final class ManyTargets implements AutoCloseable {
 
     /** Returns an agent configuration that lists all members, with a scrape interval of one second. */
     String configuration() {
+        return configuration(Duration.ofSeconds(1));
+    }
+
+    String configuration(Duration interval) {
         StringBuilder text = new StringBuilder(HEADER);
         for (int cluster = 0; cluster < size() / EtcdPage.MEMBERS; cluster++) {
-            text.append(
-                    "  - name: cluster-%d%n    profile: etcd%n    poll-every: 1s%n    members:%n".formatted(cluster));
+            text.append("  - name: cluster-%d%n    profile: etcd%n    poll-every: %ds%n    members:%n"
+                    .formatted(cluster, interval.toSeconds()));
             for (int place = 0; place < EtcdPage.MEMBERS; place++) {
                 text.append("      - {name: member-%d, metrics: 'http://%s/metrics'}%n"
                         .formatted(place, addresses.get(EtcdPage.MEMBERS * cluster + place)));
@@ -124,6 +128,22 @@ final class ManyTargets implements AutoCloseable {
     /** Returns the number of scrapes of the first server since the previous call, and their deviation from a one-second interval. */
     JsonNode gaps() {
         return statistics.get(0).get("/gaps").json();
+    }
+
+    /** Stops one follower in every tenth cluster, and returns their number. Its peers still report their links to it. */
+    int stopSome() {
+        return statistics.stream()
+                .mapToInt(server -> Integer.parseInt(server.get("/stop").body()))
+                .sum();
+    }
+
+    /** Ends the fault of {@link #stopSome}. */
+    void startAll() {
+        for (HttpProbe server : statistics) {
+            if (server.get("/start").status() != 200) {
+                throw new IllegalStateException("a stopped member's port was taken");
+            }
+        }
     }
 
     @Override

@@ -62,6 +62,21 @@ final class MeasuredAgent implements AutoCloseable {
                 () -> process.output().stream().filter(wanted).findFirst().orElse(null));
     }
 
+    /** Waits until no cluster is starting or unknown. */
+    void awaitReady() {
+        var unused = Eventually.found("readiness", TIMEOUT, () -> {
+            Passage.of(Duration.ofMillis(500));
+            return http.get("/health").status() == 200 ? http : null;
+        });
+    }
+
+    /** How many incidents it has logged, also those that have resolved. */
+    long incidentsOpened() {
+        return process.output().stream()
+                .filter(line -> line.contains("incident_opened"))
+                .count();
+    }
+
     HttpProbe http() {
         return http;
     }

@@ -17,6 +17,7 @@ final class Measurements {
             new ThreeMembersMeasure(),
             new PrometheusMeasure("prometheus", clusters -> ManyTargets.start(clusters, 0), 0.25, 0.33),
             new PrometheusMeasure("prometheus-small", ManyTargets::startSmall, 0.7, 0.96),
+            new LargeFleetMeasure(),
             new ScaleMeasure(),
             new ScaleMeasure.Brief(),
             new DiscoveryMeasure(),

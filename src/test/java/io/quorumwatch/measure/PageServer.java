@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Stands for many etcd clusters of three: a port for each member, each with a whole page. Some members hang: they accept, read the
@@ -18,6 +19,7 @@ import java.util.List;
  * <p>Arguments: file of the page, number of members, N if every Nth member hangs (else 0), index of the first cluster.
  * It prints its ports in one line, that of
  * {@code /gaps} first: how far the time between two requests of one member was from a second, of the members that answer.
+ * On the same port, {@code /stop} closes the port of one follower in every tenth cluster, and {@code /start} opens them again.
  */
 final class PageServer {
 
@@ -26,6 +28,9 @@ final class PageServer {
     /** All members tell of the same log, whenever they are asked: ten writes a second. */
     private static final long NANOS_PER_WRITE = 100_000_000;
 
+    private static final int CLUSTERS_PER_FAULT = 10;
+
+    private final List<Stoppable> stoppable = new ArrayList<>();
     private final List<Double> deviations = new ArrayList<>();
     private final long startedNanos = System.nanoTime();
     private final EtcdPage page;
@@ -44,17 +49,18 @@ final class PageServer {
         // All on one event loop: it is quick enough, and the gaps need no lock.
         vertx.deployVerticle(context -> {
                     List<Future<HttpServer>> servers = new ArrayList<>();
-                    servers.add(listen(vertx, pages::gaps));
+                    servers.add(listen(vertx, pages::control));
                     for (int index = 0; index < members; index++) {
                         boolean hangs = hangingEvery > 0 && index % hangingEvery == hangingEvery - 1;
-                        servers.add(listen(
+                        int cluster = firstCluster + index / EtcdPage.MEMBERS;
+                        Future<HttpServer> server = listen(
                                 vertx,
-                                hangs
-                                        ? request -> {}
-                                        : pages
-                                                .new Member(
-                                                        firstCluster + index / EtcdPage.MEMBERS,
-                                                        index % EtcdPage.MEMBERS)::answer));
+                                hangs ? request -> {} : pages.new Member(cluster, index % EtcdPage.MEMBERS)::answer);
+                        servers.add(
+                                cluster % CLUSTERS_PER_FAULT == 0 && index % EtcdPage.MEMBERS == EtcdPage.MEMBERS - 1
+                                        ? server.onSuccess(
+                                                started -> pages.stoppable.add(new Stoppable(vertx, started)))
+                                        : server);
                     }
                     return Future.all(servers).onSuccess(all -> {
                         StringBuilder ports = new StringBuilder("ports:");
@@ -71,6 +77,46 @@ final class PageServer {
 
     private static Future<HttpServer> listen(Vertx vertx, io.vertx.core.Handler<HttpServerRequest> handler) {
         return vertx.createHttpServer().requestHandler(handler).listen(0, "127.0.0.1");
+    }
+
+    private void control(HttpServerRequest request) {
+        switch (String.valueOf(request.path())) {
+            case "/stop" -> forEachStoppable(request, Stoppable::stop);
+            case "/start" -> forEachStoppable(request, Stoppable::start);
+            default -> gaps(request);
+        }
+    }
+
+    private void forEachStoppable(HttpServerRequest request, Function<Stoppable, Future<?>> action) {
+        Future.all(stoppable.stream().map(action).toList())
+                .onComplete(done -> request.response()
+                        .setStatusCode(done.succeeded() ? 200 : 500)
+                        .end(Integer.toString(stoppable.size())));
+    }
+
+    /** A member's server, which can be started again on the same port. */
+    private static final class Stoppable {
+
+        private final Vertx vertx;
+        private final int port;
+        private final io.vertx.core.Handler<HttpServerRequest> handler;
+        private HttpServer server;
+
+        private Stoppable(Vertx vertx, HttpServer server) {
+            this.vertx = vertx;
+            this.server = server;
+            port = server.actualPort();
+            handler = server.requestHandler();
+        }
+
+        private Future<?> stop() {
+            return server.close();
+        }
+
+        private Future<?> start() {
+            server = vertx.createHttpServer().requestHandler(handler);
+            return server.listen(port, "127.0.0.1");
+        }
     }
 
     /** Tells the gaps since it was last asked. */

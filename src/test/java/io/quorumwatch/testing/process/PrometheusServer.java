@@ -1,11 +1,14 @@
 package io.quorumwatch.testing.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 
 /** A real Prometheus server that scrapes the given addresses every second. */
@@ -41,6 +44,32 @@ public final class PrometheusServer implements AutoCloseable {
                 SCRAPES + "  - {job_name: targets, static_configs: [{targets: [\"" + String.join("\", \"", targets)
                         + "\"]}], metric_relabel_configs: [{source_labels: [__name__], action: keep, regex: '"
                         + keptSeries + "'}]}\n");
+    }
+
+    /** Like {@link #startOn}, with a label {@code cluster} for each list of targets, and rule files that it evaluates at the same interval. */
+    public static PrometheusServer startOnClusters(
+            List<List<String>> clusters, String keptSeries, Duration interval, List<Path> rules) {
+        String seconds = interval.toSeconds() + "s";
+        List<JsonObject> groups = IntStream.range(0, clusters.size())
+                .mapToObj(i -> JsonObject.of("targets", clusters.get(i), "labels", Map.of("cluster", "cluster-" + i)))
+                .toList();
+        JsonObject keep = JsonObject.of("source_labels", List.of("__name__"), "action", "keep", "regex", keptSeries);
+        return launch(JsonObject.of(
+                        "global",
+                        Map.of("scrape_interval", seconds, "evaluation_interval", seconds),
+                        "rule_files",
+                        rules.stream()
+                                .map(file -> file.toAbsolutePath().toString())
+                                .toList(),
+                        "scrape_configs",
+                        List.of(JsonObject.of(
+                                "job_name",
+                                "targets",
+                                "static_configs",
+                                groups,
+                                "metric_relabel_configs",
+                                List.of(keep))))
+                .encode());
     }
 
     private static PrometheusServer launch(String text) {
