@@ -33,6 +33,9 @@ public final class ConcernJudge {
     /** The interval at which current verdicts are republished. */
     public static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
+    /** How old the evidence of a false condition may get in a quiet cluster. */
+    static final Duration QUIET_REFRESH = Duration.ofMinutes(1);
+
     /** The reason of the last verdict about a subject that is watched no more. */
     static final String LEFT = "left";
 
@@ -49,6 +52,9 @@ public final class ConcernJudge {
 
     /** Log events and doubts can change a finding some scrapes later, so every scrape is evaluated in full until then. */
     private Instant unsettledUntil = Instant.MIN;
+
+    /** When the evidence of all verdicts was last reported. */
+    private Instant refreshedAt = Instant.MIN;
 
     /** Whether a rule has failed in the running assessment. */
     private boolean incomplete;
@@ -219,6 +225,7 @@ public final class ConcernJudge {
     /** Judges at this time and returns what stands, changed or not: the heartbeat. */
     public List<Verdict> heartbeat(Instant now) {
         figuresSaid = rules.figuresMoved();
+        refreshedAt = now;
         List<Verdict> standing = new ArrayList<>();
         assess(now, standing, Output.ALL);
         return standing;
@@ -226,10 +233,7 @@ public final class ConcernJudge {
 
     /** Like {@link #judge} after {@link #read}, but in a steady cluster it evaluates only what the scrape can have changed. */
     List<Verdict> judgeScrape(Instant now) {
-        if (!timelines.areIdle()
-                || committeeChanged
-                || now.isBefore(unsettledUntil)
-                || !view.state().isSteady(now)) {
+        if (!isQuiet(now)) {
             return judge(now);
         }
         List<Verdict> changes = new ArrayList<>(0);
@@ -243,10 +247,34 @@ public final class ConcernJudge {
         return changes;
     }
 
-    /** Like {@link #heartbeat}, without the verdicts that are the same as before, evidence included. */
+    /** Whether the cluster is steady, and no condition of this concern is true or in doubt. */
+    private boolean isQuiet(Instant now) {
+        return timelines.areIdle()
+                && !committeeChanged
+                && !now.isBefore(unsettledUntil)
+                && view.state().isSteady(now);
+    }
+
+    /**
+     * Like {@link #heartbeat}, without the verdicts that are the same as before, evidence included. In a quiet cluster it evaluates only
+     * what {@link Rules#assessHeartbeat} asks for.
+     */
     List<Verdict> refresh(Instant now) {
-        figuresSaid = rules.figuresMoved();
         List<Verdict> changes = new ArrayList<>(0);
+        if (isQuiet(now)
+                && !owesFigures()
+                && !now.isBefore(refreshedAt)
+                && now.isBefore(refreshedAt.plus(QUIET_REFRESH))) {
+            rules.assessHeartbeat(
+                    now,
+                    view,
+                    new Assessment(view, timelines, doubt, now, changes, Output.CHANGES_AND_NEW_EVIDENCE, barrier));
+            if (!incomplete && changes.stream().allMatch(verdict -> verdict.state() == VerdictState.OK)) {
+                return changes;
+            }
+        }
+        figuresSaid = rules.figuresMoved();
+        refreshedAt = now;
         assess(now, changes, Output.CHANGES_AND_NEW_EVIDENCE);
         return changes;
     }

@@ -98,6 +98,11 @@ final class GuardedRules implements Rules {
         assessIfCurrent(() -> rules.assessScrape(now, view, scraped, findings));
     }
 
+    @Override
+    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {
+        assessIfCurrent(() -> rules.assessHeartbeat(now, view, findings));
+    }
+
     private void assessIfCurrent(Runnable assessment) {
         if (missedChange != null && barrier.attempt(name, missedChange)) {
             missedChange = null;

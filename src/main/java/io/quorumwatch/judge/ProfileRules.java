@@ -147,6 +147,13 @@ public final class ProfileRules implements Rules {
     }
 
     @Override
+    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {
+        Findings remaining = new UnlessReplaced(view.plan().catalogue(), findings);
+        javaRules.forEach(rules -> rules.assessHeartbeat(now, view, remaining));
+        thresholdRules.assessHeartbeat(now, view, findings);
+    }
+
+    @Override
     public long figuresMoved() {
         long sum = 0;
         for (Rules rules : javaRules) {

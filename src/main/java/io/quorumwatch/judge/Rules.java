@@ -70,9 +70,17 @@ public interface Rules {
     /**
      * Like {@link #assess}, after a scrape that brought only new counters and gauges while the cluster is {@linkplain
      * io.quorumwatch.state.ClusterState#isSteady steady} and no condition of the concern is true. It may leave out every finding that this
-     * scrape cannot have changed. A full assessment still follows at each deadline and heartbeat.
+     * scrape cannot have changed. A full assessment still follows at each deadline.
      */
     default void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+        assess(now, view, findings);
+    }
+
+    /**
+     * Like {@link #assess}, for a heartbeat in the same circumstances as {@link #assessScrape}. It may leave out every finding that only a
+     * scrape or a deadline can change, unless an output shows its {@link io.quorumwatch.bus.Figures}. A full assessment follows every minute.
+     */
+    default void assessHeartbeat(Instant now, ClusterView view, Findings findings) {
         assess(now, view, findings);
     }
 

@@ -143,6 +143,9 @@ final class ThresholdRules implements Rules {
     }
 
     @Override
+    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {}
+
+    @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         assess(now, view, view.members(), findings);
     }

@@ -67,6 +67,9 @@ public final class AlarmRules implements Rules {
     }
 
     @Override
+    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {}
+
+    @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         List<Alarm> corrupt = armed(AlarmType.CORRUPT, now, view);
         List<Alarm> noSpace = armed(AlarmType.NO_SPACE, now, view);

@@ -34,6 +34,9 @@ public final class WatcherRules implements Rules {
     public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {}
 
     @Override
+    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {}
+
+    @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         int unseen = 0;
         for (MemberView member : view.members()) {

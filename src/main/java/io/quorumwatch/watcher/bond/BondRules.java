@@ -81,6 +81,9 @@ public final class BondRules implements Rules {
     public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {}
 
     @Override
+    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {}
+
+    @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         Picture picture = view.picture(now);
         UnseenLinks unseen = new UnseenLinks(picture, view.allLooked(), now);

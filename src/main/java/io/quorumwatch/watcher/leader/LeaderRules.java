@@ -113,6 +113,9 @@ public final class LeaderRules implements Rules {
     public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {}
 
     @Override
+    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {}
+
+    @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         Picture picture = view.state().picture(now, new Restored(startUpOver, Set.of()));
         assessAbsence(now, view, picture, findings);

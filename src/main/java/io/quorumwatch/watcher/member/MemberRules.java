@@ -148,6 +148,9 @@ public final class MemberRules implements Rules {
     }
 
     @Override
+    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {}
+
+    @Override
     public void assess(Instant now, ClusterView view, Findings findings) {
         view.members().forEach(member -> assessScrape(now, view, member, findings));
     }

@@ -18,11 +18,13 @@ import java.util.Set;
 public final class RaftRules implements Rules {
 
     private final CommitLedger commits = new CommitLedger();
+    private final LagPart lag;
     private final List<Part> parts;
 
     public RaftRules(WatchPlan plan) {
+        lag = new LagPart(plan, commits);
         parts = List.of(
-                new LagPart(plan, commits),
+                lag,
                 new RewritePart(plan, commits),
                 new DivergencePart(),
                 new LossPart(),
@@ -96,6 +98,12 @@ public final class RaftRules implements Rules {
         if (scraped.inCommittee()) {
             parts.forEach(part -> part.assessScrape(now, view, scraped, findings));
         }
+    }
+
+    /** Metrics and charts show each member's lag. */
+    @Override
+    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {
+        lag.assess(now, view, findings);
     }
 
     @Override
