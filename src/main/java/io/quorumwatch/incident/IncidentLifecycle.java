@@ -53,6 +53,12 @@ public final class IncidentLifecycle {
     /** The heartbeat of verdicts, and the shortest time that a cause depends on. */
     static final Duration REFRESH = Duration.ofSeconds(5);
 
+    /** An incident is unchanged once neither it, a verdict nor the picture has changed for this long. */
+    static final Duration UNCHANGED_AFTER = Duration.ofMinutes(1);
+
+    /** How often an unchanged incident is diagnosed, for new figures and for evidence that expires. */
+    static final Duration UNCHANGED_REFRESH = Duration.ofSeconds(30);
+
     private static final String CAUSE_FINDING = "cause finding";
 
     private final CaseFile file;
@@ -73,6 +79,8 @@ public final class IncidentLifecycle {
     private boolean evidenceChanged;
     private boolean urgent;
     private Instant evaluatedAt = Instant.MIN;
+    private Instant changedAt = Instant.MIN;
+    private boolean figuresChanged;
 
     public IncidentLifecycle(WatchPlan plan) {
         this(plan, ErrorBarrier.NONE);
@@ -156,7 +164,11 @@ public final class IncidentLifecycle {
     }
 
     public void accept(TableChange change) {
-        urgent |= file.accept(change);
+        if (file.accept(change)) {
+            boolean onlyFigures = change.hasOnlyNewFigures();
+            urgent |= !onlyFigures;
+            figuresChanged |= onlyFigures && !isUnchanged(change.update().at());
+        }
     }
 
     /** Stores a verdict that does not come from the cluster's table, until a watcher replaces it. */
@@ -186,16 +198,21 @@ public final class IncidentLifecycle {
 
     /** Whether a verdict or the readiness has changed since the last evaluation. */
     public boolean isUrgent() {
-        return urgent;
+        return urgent || figuresChanged;
+    }
+
+    private boolean isUnchanged(Instant now) {
+        return readiness.ready() && now.isAfter(changedAt.plus(UNCHANGED_AFTER));
     }
 
     /** Whether time or new evidence may change the result. Check it every second. */
     public boolean isDue(Instant now) {
-        boolean fresh = !now.isBefore(evaluatedAt) && now.isBefore(evaluatedAt.plus(REFRESH));
+        boolean fresh = !now.isBefore(evaluatedAt)
+                && now.isBefore(evaluatedAt.plus(isUnchanged(now) ? UNCHANGED_REFRESH : REFRESH));
         return !readiness.ready()
                 || (open != null
                         && (evidenceChanged
-                                || urgent
+                                || isUrgent()
                                 || !fresh
                                 || causeTracker.isConfirming()
                                 || notReady.isRecovering()
@@ -220,7 +237,9 @@ public final class IncidentLifecycle {
      */
     public @Nullable Incident evaluate(Instant now) {
         Incident change = next(now);
+        changedAt = change != null || urgent || evidenceChanged ? now : changedAt;
         // Reset last, so that a failed evaluation is retried.
+        figuresChanged = false;
         evidenceChanged = false;
         urgent = false;
         evaluatedAt = now;

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.OnTopic;
 import io.quorumwatch.bus.Verdict;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An update, and its cluster's verdict table before and after it. */
@@ -34,6 +35,23 @@ public record TableChange(VerdictUpdate update, VerdictTable before, VerdictTabl
         return update.isHeartbeat()
                 ? update.verdicts().stream().filter(this::isTransition).toList()
                 : update.verdicts();
+    }
+
+    /** Whether the update repeats known verdicts, with other numbers in their evidence at most. */
+    public boolean hasOnlyNewFigures() {
+        return update.isHeartbeat() && update.verdicts().stream().allMatch(this::hasOnlyNewFigures);
+    }
+
+    private boolean hasOnlyNewFigures(Verdict verdict) {
+        VerdictEntry known = previous(verdict);
+        if (known == null || isTransition(verdict) || !known.verdict().countsAs(verdict)) {
+            return false;
+        }
+        Map<String, Object> earlier = known.verdict().evidence();
+        return earlier.keySet().equals(verdict.evidence().keySet())
+                && verdict.evidence().entrySet().stream()
+                        .allMatch(entry -> entry.getValue() instanceof Number
+                                || entry.getValue().equals(earlier.get(entry.getKey())));
     }
 
     private boolean isTransition(Verdict verdict) {
