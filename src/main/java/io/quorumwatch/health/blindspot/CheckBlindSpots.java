@@ -11,9 +11,12 @@ import io.quorumwatch.state.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the client checks that are denied, turned off, not available or never run. */
@@ -22,30 +25,60 @@ public final class CheckBlindSpots {
     /** Every check starts with its member's first scrapes. */
     private static final Duration FIRST_RESULT = Duration.ofSeconds(30);
 
+    /** What a profile declares about its checks. */
+    private record Declared(
+            Map<ClientCheck.Kind, ProfileNode> checks,
+            Set<ClientCheck.Kind> optional,
+            @Nullable String withoutWrites,
+            boolean needsLogin) {
+
+        static Declared in(Catalogue catalogue) {
+            return catalogue.parsed(Declared.class, Declared::parse);
+        }
+
+        private static Declared parse(Catalogue catalogue) {
+            Map<ClientCheck.Kind, ProfileNode> checks = new EnumMap<>(ClientCheck.Kind.class);
+            for (ProfileNode file : catalogue.runbook()) {
+                for (ClientCheck.Kind kind : ClientCheck.Kind.values()) {
+                    ProfileNode check = file.get("checks").get(kind.word());
+                    if (check.isMap()) {
+                        checks.put(kind, check);
+                    }
+                }
+            }
+            Set<ClientCheck.Kind> optional = EnumSet.noneOf(ClientCheck.Kind.class);
+            checks.forEach((kind, check) -> {
+                if (check.get("needs-credentials").flag()
+                        || "grpc".equals(check.get("protocol").optionalText())) {
+                    optional.add(kind);
+                }
+            });
+            ProfileNode write = checks.get(ClientCheck.Kind.WRITE);
+            return new Declared(
+                    checks,
+                    optional,
+                    write == null ? null : write.get("blind-spot").optionalText(),
+                    write != null && "postgres".equals(write.get("protocol").optionalText()));
+        }
+    }
+
     private CheckBlindSpots() {}
 
     /** The checks that the configuration asks for. One that needs optional credentials is not among them, unless it writes. */
     public static List<ClientCheck.Kind> expected(Catalogue catalogue, ClusterConfig cluster) {
-        return Stream.of(ClientCheck.Kind.values())
-                .filter(kind -> isExpected(kind, declared(catalogue, kind), cluster))
+        Declared declared = Declared.in(catalogue);
+        return declared.checks().keySet().stream()
+                .filter(kind -> kind == ClientCheck.Kind.WRITE
+                        ? cluster.options().writeCheck() != null
+                        : cluster.options().probeEvery() != null
+                                && !declared.optional().contains(kind))
                 .toList();
-    }
-
-    private static boolean isExpected(ClientCheck.Kind kind, @Nullable ProfileNode check, ClusterConfig cluster) {
-        if (check == null) {
-            return false;
-        }
-        if (kind == ClientCheck.Kind.WRITE) {
-            return cluster.options().writeCheck() != null;
-        }
-        boolean optional = check.get("needs-credentials").flag()
-                || "grpc".equals(check.get("protocol").optionalText());
-        return cluster.options().probeEvery() != null && !optional;
     }
 
     /** What a declared check needs in order to run. */
     public static String requirements(Catalogue catalogue, ClientCheck.Kind kind) {
-        ProfileNode check = Objects.requireNonNull(declared(catalogue, kind));
+        ProfileNode check =
+                Objects.requireNonNull(Declared.in(catalogue).checks().get(kind));
         List<String> needs = new ArrayList<>();
         if (check.has("port")) {
             needs.add("a port from the parameter or signal "
@@ -63,25 +96,7 @@ public final class CheckBlindSpots {
 
     /** What goes unnoticed without {@code write-check}; null if the profile names nothing. */
     public static @Nullable String withoutWrites(Catalogue catalogue) {
-        ProfileNode write = write(catalogue);
-        return write == null ? null : write.get("blind-spot").optionalText();
-    }
-
-    private static boolean needsLogin(Catalogue catalogue) {
-        ProfileNode write = write(catalogue);
-        return write != null && "postgres".equals(write.get("protocol").optionalText());
-    }
-
-    private static @Nullable ProfileNode write(Catalogue catalogue) {
-        return declared(catalogue, ClientCheck.Kind.WRITE);
-    }
-
-    private static @Nullable ProfileNode declared(Catalogue catalogue, ClientCheck.Kind kind) {
-        return catalogue.runbook().stream()
-                .map(file -> file.get("checks").get(kind.word()))
-                .filter(ProfileNode::isMap)
-                .reduce((base, later) -> later)
-                .orElse(null);
+        return Declared.in(catalogue).withoutWrites();
     }
 
     public static List<BlindSpot> of(ClusterState state) {
@@ -89,17 +104,18 @@ public final class CheckBlindSpots {
         String cluster = state.plan().watched();
         List<String> conditions = BlindSpots.keys(Condition.NO_SERVING_MEMBER);
         boolean writes = state.plan().cluster().options().writeCheck() != null;
-        String hidden = withoutWrites(state.plan().catalogue());
+        Declared declared = Declared.in(state.plan().catalogue());
+        String hidden = declared.withoutWrites();
         if (!writes && hidden != null) {
             spots.add(new BlindSpot(
                     cluster,
                     null,
                     conditions,
                     "writes are not checked: " + hidden.strip(),
-                    needsLogin(state.plan().catalogue())
+                    declared.needsLogin()
                             ? "Set `write-check` on the cluster, with the `basic-auth` of a PostgreSQL role."
                             : "Set `write-check: true` on the cluster."));
-        } else if (writes && write(state.plan().catalogue()) == null) {
+        } else if (writes && !declared.checks().containsKey(ClientCheck.Kind.WRITE)) {
             spots.add(new BlindSpot(
                     cluster,
                     null,

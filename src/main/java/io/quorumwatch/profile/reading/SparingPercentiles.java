@@ -20,7 +20,20 @@ final class SparingPercentiles {
     private final Percentiles percentiles = new Percentiles();
     private final Map<Asked, Reckoned> reckoned = new HashMap<>();
 
-    private record Asked(Source source, String group) {}
+    /** A profile creates each source once, and hashing all its fields would cost more than the percentile. */
+    private record Asked(Source source, String group) {
+
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        public boolean equals(Object other) {
+            return other instanceof Asked asked && asked.source == source && asked.group.equals(group);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * System.identityHashCode(source) + group.hashCode();
+        }
+    }
 
     private record Reckoned(Instant at, Duration holds, double percentile) {
 
