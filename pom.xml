@@ -62,10 +62,11 @@
     <skipTests>${maven.test.skip}</skipTests>
     <skipITs>${skipTests}</skipITs>
     <test.java>${java.home}</test.java>
-    <!-- In runs of a few minutes, the optimizing compiler costs more CPU than it saves. -->
+    <!-- One process runs the unit and Vert.x tests side by side, so that the rules are loaded and optimized once. -->
+    <unit.options>-XX:+UseParallelGC -Xmn768m -Xms1536m -XX:MaxRAMPercentage=50 -XX:MaxInlineLevel=9 -XX:InlineSmallCode=1000</unit.options>
+    <!-- In short processes, the optimizing compiler costs more CPU than it saves. -->
     <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
-    <!-- More processes than CPUs, because many tests wait for the network or a timer. -->
-    <test.forks>4</test.forks>
+    <!-- More processes than CPUs, because integration tests mostly wait for servers and timers. -->
     <it.forks>4</it.forks>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
@@ -408,8 +409,7 @@
           <jvm>${test.java}/bin/java</jvm>
           <excludedGroups>${test.excluded-tags}</excludedGroups>
           <runOrder>alphabetical</runOrder>
-          <forkCount>${test.forks}</forkCount>
-          <argLine>${test.options}</argLine>
+          <argLine>${unit.options}</argLine>
           <systemPropertyVariables>
             <java.io.tmpdir>${project.build.directory}/tmp</java.io.tmpdir>
           </systemPropertyVariables>
@@ -691,35 +691,11 @@
       <!-- Every test, the format check, Error Prone, NullAway, the Javadoc jar and the host project. -->
       <id>all</id>
       <properties>
+        <test.excluded-tags/>
         <it.tags/>
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- These only compute. One process optimizes the rules once, and shares the replayed recordings between classes. -->
-                <id>simulations</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <groups>simulation</groups>
-                  <excludedGroups combine.self="override"/>
-                  <forkCount>1</forkCount>
-                  <argLine>-XX:+UseParallelGC -Xmn512m</argLine>
-                  <properties>
-                    <configurationParameters>
-                      junit.jupiter.execution.parallel.config.strategy=dynamic
-                      junit.jupiter.execution.parallel.mode.classes.default=concurrent
-                    </configurationParameters>
-                  </properties>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
@@ -838,6 +814,8 @@
                 </goals>
                 <configuration>
                   <jvm>${second.java}/bin/java</jvm>
+                  <argLine>${test.options}</argLine>
+                  <excludedGroups>simulation</excludedGroups>
                   <reportNameSuffix>second-jdk</reportNameSuffix>
                   <includes>
                     <include>**/StartVertxTest.java</include>

@@ -21,10 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The agent is stopped and started again with its journal. */
 @ExtendWith(VertxExtension.class)
 @Timeout(value = 150)
+@Execution(ExecutionMode.CONCURRENT)
 class AgentRestartVertxTest {
 
     @TempDir

@@ -27,11 +27,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** What an embedding application easily gets wrong. */
 @Timeout(Waiting.SECONDS)
 @ExtendWith(VertxExtension.class)
+@Isolated("reads the log of the process")
 class EmbeddingMistakesVertxTest {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.quorumwatch.health.VerdictAddresses");

@@ -23,10 +23,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Every output names the same single leader, also when it is configured under two addresses. The members are mocks. */
 @ExtendWith(VertxExtension.class)
+@Isolated("reads the log of the process")
 class LeaderAgreementVertxTest {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(EventLog.class);

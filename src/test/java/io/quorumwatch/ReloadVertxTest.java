@@ -64,9 +64,18 @@ class ReloadVertxTest {
     }
 
     private void eventuallySaysNoMore(String path, String word) throws Exception {
-        eventually(path, body -> !body.contains(word));
+        Eventually.passes(path, Waiting.LIMIT, () -> assertReportsWithout(path, word));
         looksOn();
-        assertThat(agent.get(path).body()).doesNotContain(word);
+        assertReportsWithout(path, word);
+    }
+
+    /** An error page lacks the text too, so the response must be a health report or a list of incidents. */
+    private void assertReportsWithout(String path, String text) throws Exception {
+        var response = agent.get(path);
+        assertThat(response.statusCode()).isIn(200, 503);
+        assertThat(new JsonObject(response.body()).fieldNames())
+                .contains(path.startsWith("/health") ? "status" : "incidents");
+        assertThat(response.body()).doesNotContain(text);
     }
 
     /** Until each member was looked at for so long that whatever is wrong with it would be told again. */

@@ -44,6 +44,9 @@ public final class ProfileNode {
 
     private final Map<String, String> patches;
 
+    /** Collected on first use, and never modified. */
+    private volatile @Nullable Map<String, ProfileNode> collected;
+
     private ProfileNode(
             String file, int line, String path, @Nullable Node node, String existingPath, Map<String, String> patches) {
         this.file = file;
@@ -91,7 +94,7 @@ public final class ProfileNode {
 
     /** The value of a key, which may be {@linkplain #isAbsent absent}. */
     public ProfileNode get(String key) {
-        ProfileNode value = entries().get(key);
+        ProfileNode value = collected().get(key);
         return value != null ? value : at(line, pathOf(key), null);
     }
 
@@ -105,9 +108,17 @@ public final class ProfileNode {
 
     /** The entries of a mapping in file order, with merge keys resolved; empty if the value is absent. */
     public Map<String, ProfileNode> entries() {
-        Map<String, ProfileNode> entries = new LinkedHashMap<>();
-        if (!isAbsent()) {
-            collect(node, entries, new HashSet<>());
+        return new LinkedHashMap<>(collected());
+    }
+
+    private Map<String, ProfileNode> collected() {
+        Map<String, ProfileNode> entries = collected;
+        if (entries == null) {
+            entries = new LinkedHashMap<>();
+            if (!isAbsent()) {
+                collect(node, entries, new HashSet<>());
+            }
+            collected = entries;
         }
         return entries;
     }
@@ -124,9 +135,9 @@ public final class ProfileNode {
         for (NodeTuple tuple : mapping.getValue()) {
             int keyLine = lineOf(tuple.getKeyNode());
             String key = at(keyLine, path, tuple.getKeyNode()).text();
-            String patch = patches.get(pathOf(key));
-            ProfileNode value =
-                    at(keyLine, pathOf(key), patch == null ? tuple.getValueNode() : parse(file, patch).node);
+            String keyPath = pathOf(key);
+            String patch = patches.get(keyPath);
+            ProfileNode value = at(keyLine, keyPath, patch == null ? tuple.getValueNode() : parse(file, patch).node);
             if (patch != null) {
                 if (!patch.isEmpty()) {
                     entries.putIfAbsent(key, value);

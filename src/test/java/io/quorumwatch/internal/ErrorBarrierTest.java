@@ -11,8 +11,10 @@ import io.quorumwatch.testing.CanIgnoreReturnValue;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+@Isolated("reads the log of the process")
 class ErrorBarrierTest {
 
     private final AtomicLong nanos = new AtomicLong();

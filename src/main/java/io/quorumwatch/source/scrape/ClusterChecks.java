@@ -43,11 +43,21 @@ public final class ClusterChecks {
             ScrapeSettings settings,
             AgentClock clock,
             BooleanSupplier overloaded) {
+        this(
+                vertx,
+                cluster,
+                reader,
+                settings,
+                new Runner.Settings(Timers.of(vertx), clock, Checker.TIMEOUT, overloaded));
+    }
+
+    ClusterChecks(
+            Vertx vertx, ClusterConfig cluster, LookReader reader, ScrapeSettings settings, Runner.Settings runs) {
         this.cluster = cluster;
         this.reader = reader;
         this.vertx = vertx;
         this.settings = settings;
-        runs = new Runner.Settings(Timers.of(vertx), clock, Checker.TIMEOUT, overloaded);
+        this.runs = runs;
     }
 
     /** Without {@code probe-every} or requests of the profile, the probe only tests a new connection. */

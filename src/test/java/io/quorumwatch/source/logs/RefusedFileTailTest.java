@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** What becomes of lines when the operating system refuses to show where they are. */
+@Isolated("counts the open files of the process")
 class RefusedFileTailTest extends TailedLog {
 
     private void oneLineIsUnreadInADirectoryThatCannotBeListed() throws IOException {

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.FakeAnswer;
@@ -20,6 +21,7 @@ import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.time.Timers;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
@@ -27,6 +29,7 @@ import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,12 +38,19 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(VertxExtension.class)
+@Execution(ExecutionMode.CONCURRENT)
 class ClientChecksVertxTest {
 
+    /** For a check that is meant to time out. */
+    private static final Duration SHORT = Duration.ofSeconds(1);
+
+    private Duration timeout = Checker.TIMEOUT;
     private Vertx vertx;
     private MockApi member;
     private volatile boolean overloaded;
@@ -77,10 +87,14 @@ class ClientChecksVertxTest {
                 new Look("c", cluster.members().get(0), Instant.EPOCH, Instant.EPOCH, null, Page.EMPTY, false));
         CompletableFuture<Void> ended = new CompletableFuture<>();
         List<Checker> checkers = new ClusterChecks(
-                        vertx, cluster, reader, ScrapeSettings.forVersion("test"), clock, () -> {
+                        vertx,
+                        cluster,
+                        reader,
+                        ScrapeSettings.forVersion("test"),
+                        new Runner.Settings(Timers.of(vertx), clock, timeout, () -> {
                             atDeadline.run();
                             return overloaded;
-                        })
+                        }))
                 .of(cluster.members().get(0), news -> {
                     ended.complete(null);
                 });
@@ -208,17 +222,19 @@ class ClientChecksVertxTest {
     @Test
     void anOverloadedAgentWaitsLongerButStillReportsATimeout() throws Exception {
         overloaded = true;
+        timeout = SHORT;
         FakeMember silent = FakeMember.start(vertx, FakeAnswer.silence());
 
         ClientCheck check =
                 check("checks: {read: {path: /kv}}", "", silent.metrics().toString());
 
         assertThat(check.outcome()).isEqualTo(Outcome.TIMED_OUT);
-        assertThat(check.seconds()).isGreaterThan(Checker.TIMEOUT.toSeconds() + 4.0);
+        assertThat(check.seconds()).isGreaterThan(timeout.toSeconds() + 4.0);
     }
 
     @Test
     void aSilentResolverIsNotTheServersTimeout() throws Exception {
+        timeout = SHORT;
         FakeNameServer names = FakeNameServer.start(vertx);
         names.isSilent(true);
         vertx = Vertx.vertx(new VertxOptions()

@@ -15,9 +15,11 @@ import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 @ExtendWith(VertxExtension.class)
+@Isolated("reads the log of the process")
 class DroppedLinesLoggerVertxTest {
 
     @Test
