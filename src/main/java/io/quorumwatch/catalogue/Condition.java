@@ -69,7 +69,7 @@ public enum Condition implements ConditionSpec {
             Concern.RAFT,
             AT_ONCE,
             seconds(30),
-            "a {term:member} is lagging behind the {term:leader}",
+            "a {term:member} is lagging",
             "Replication lag"),
     CATCH_UP_STUCK(
             Concern.RAFT, seconds(30), seconds(120), "a lagging {term:member} is not catching up", "Replication lag"),

@@ -77,8 +77,8 @@ causes:
         restarts: any
         unless: &data-in-doubt [corruption-alarm, revision-diverged, quorum-lost, leader-absent]
         intro: >-
-          Check first that --quota-backend-bytes is not lower on {member} than on its peers. Otherwise free space in the database, then
-          disarm the alarm.
+          If --quota-backend-bytes is lower on {member} than on its peers, raise it and disarm the alarm. Otherwise free space in the
+          database first.
         backup: &snapshot >-
           Point etcdctl at one voter and take a backup, outside etcd's volume, with `etcdctl snapshot save backup-$(date +%s).db`.
         destructive:
@@ -310,6 +310,8 @@ remedies:
   member-stopped:
     - if: [detail.needed]
       step: Start {detail.needed} to restore quorum. {start}.
+    - if: [detail.votes=1, detail.voter=true]
+      step: "{member} is the only voter, so keep its data directory, and take any --force-new-cluster out of its settings. {start}."
     - if: [detail.maybe_removed=true]
       step: "{start}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead."
     - "{start}."

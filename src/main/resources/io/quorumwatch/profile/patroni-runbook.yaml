@@ -120,9 +120,10 @@ remedies:
     step: Patroni reconnects them by itself. Do not promote a node with pg_ctl, because that can give two primaries.
   # Fencing must not wait for restart advice, so it declares no restart.
   split-brain-risk.note: >-
+    Patroni discards the former primary's newer writes when it rejoins, so copy the data directory first if you need them.
     PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there with
     `curl -fsS -m 5 NEW_PRIMARY_API/primary && pg_ctl stop -m fast -D DATA_DIR`, which does nothing unless the new primary holds the leader
-    lock. Patroni discards the former primary's newer writes when it rejoins, so copy the data directory first if you need them.
+    lock.
   leader-multiple.first: *split
   leader-absent.first: >-
     Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}). Otherwise read the Patroni logs of the replicas: none is promoted while the cluster is

@@ -432,7 +432,7 @@ remedies:
   disk-stalled.inferred:
     check: >-
       Check whether the disk of {member} on {host} has space and completes writes (`df`, `iostat -x 1 5`, `dmesg | tail`). If so, check for
-      overload, for anything else that writes wait for, and that the {term:leader} and its {term:followers} reach each other's peer ports,
+      overload or a stopped server process (state T in `ps -eo pid,stat,args`), and that the {term:leader} and its {term:followers} reach each other's peer ports,
       also with large packets (`ping -c 3 -M do -s 1472 {host}`).
     step: A restart does not help while a disk hangs.
   network-partition.inferred:

@@ -159,8 +159,8 @@ class ProofTest {
 
         assertThat(ranking.causes.get(0).next().lines())
                 .startsWith(
-                        "Check first that --quota-backend-bytes is not lower on m1 than on its peers. Otherwise free space in the database, then disarm the alarm.")
+                        "If --quota-backend-bytes is lower on m1 than on its peers, raise it and disarm the alarm. Otherwise free space in the database first.")
                 .extracting(line -> line.substring(0, 2))
-                .containsExactly("Ch", "1.", "2.", "3.", "4.", "5.", "6.");
+                .containsExactly("If", "1.", "2.", "3.", "4.", "5.", "6.");
     }
 }
