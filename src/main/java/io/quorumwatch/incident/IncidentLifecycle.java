@@ -250,6 +250,9 @@ public final class IncidentLifecycle {
         List<Verdict> firing = file.verdicts().firing(now).stream()
                 .filter(verdict -> verdict.severity() != Severity.INFO)
                 .toList();
+        if (file.state().awaitsFirstScrape()) {
+            notReady.awaitFirstScrape(now);
+        }
         Verdict outage = notReady.evaluate(
                 file.plan(), OutageRule.anticipate(readiness, file.state().service(now), firing), firing, now);
         List<Verdict> active =

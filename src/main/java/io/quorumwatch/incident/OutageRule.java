@@ -33,6 +33,9 @@ final class OutageRule {
     /** Every cluster is briefly not ready when its evaluation starts. That is not worth persisting, and must not page. */
     static final Duration WARM_UP = Duration.ofSeconds(15);
 
+    /** How long a cluster may wait for its first scrape before that counts as an outage. A large agent starts its clusters in turn. */
+    static final Duration FIRST_SCRAPE_WITHIN = Duration.ofMinutes(4);
+
     /** The pending period of a proven outage. The election allowance has already passed when it begins. */
     static final Duration PROVEN_PENDING = Duration.ofSeconds(10);
 
@@ -45,6 +48,8 @@ final class OutageRule {
             .map(Service.Reason::word)
             .collect(Collectors.toUnmodifiableSet());
 
+    private @Nullable Instant awaitedSince;
+    private boolean restored;
     private @Nullable Instant startedAt;
     private @Nullable Instant since;
     private @Nullable Instant provenSince;
@@ -53,6 +58,7 @@ final class OutageRule {
 
     /** Continues a pending period or a firing condition. The time without an agent does not count as pending. */
     void restore(Verdict verdict, Instant seenUntil, Instant now) {
+        restored = true;
         firing = verdict.firing() ? verdict.severity() : null;
         since = verdict.firing() ? verdict.since() : now.minus(Duration.between(verdict.since(), seenUntil));
     }
@@ -62,6 +68,15 @@ final class OutageRule {
         startedAt = startedAt == null ? null : startedAt.plus(gap);
         provenSince = provenSince == null ? null : provenSince.plus(gap);
         since = since == null || firing != null ? since : since.plus(gap);
+    }
+
+    /** Call before each evaluation until the cluster's first scrape. The pending period then begins with that scrape. */
+    void awaitFirstScrape(Instant now) {
+        awaitedSince = Instants.earlier(Objects.requireNonNullElse(awaitedSince, now), now);
+        if (!restored && firing == null && now.isBefore(awaitedSince.plus(FIRST_SCRAPE_WITHIN))) {
+            startedAt = null;
+            since = null;
+        }
     }
 
     /** Returns the firing verdict, or null. {@code others} are the cluster's other firing verdicts. */

@@ -354,6 +354,11 @@ public final class ClusterState {
         return true;
     }
 
+    /** Whether there are members to scrape, and no scrape has ended yet. */
+    public boolean awaitsFirstScrape() {
+        return !allScraped() && members.stream().allMatch(member -> member.latest() == null);
+    }
+
     /**
      * The names of the reachable members that lead at the same time, in configuration order. A claim that was scraped before another
      * member took over does not count, and a member with two addresses counts once.
