@@ -256,12 +256,13 @@ public final class ConcernJudge {
     }
 
     /**
-     * Like {@link #heartbeat}, without the verdicts that are the same as before, evidence included. In a quiet cluster it evaluates only
-     * what {@link Rules#assessHeartbeat} asks for.
+     * Like {@link #heartbeat}, without the verdicts that are the same as before, evidence included. In a quiet cluster, and before the first
+     * scrape, it evaluates only what {@link Rules#assessHeartbeat} asks for.
      */
     List<Verdict> refresh(Instant now) {
         List<Verdict> changes = new ArrayList<>(0);
-        if (isQuiet(now)
+        boolean unchanged = isQuiet(now) || view.state().awaitsFirstScrape();
+        if (unchanged
                 && !owesFigures()
                 && !now.isBefore(refreshedAt)
                 && now.isBefore(refreshedAt.plus(QUIET_REFRESH))) {

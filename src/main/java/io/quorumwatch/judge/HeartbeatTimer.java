@@ -6,8 +6,10 @@ import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +29,17 @@ final class HeartbeatTimer {
     private final Collection<WatchedCluster> clusters;
     private final Function<List<WatchedCluster>, Future<Void>> send;
     private final Alarm alarm;
+    private final PriorityQueue<Slot> queue =
+            new PriorityQueue<>((one, other) -> Long.signum(one.dueNanos() - other.dueNanos()));
     private boolean sending;
+
+    /** A cluster's heartbeat is due at this time or later, because an early one postpones the next. */
+    private record Slot(long dueNanos, WatchedCluster cluster) {
+
+        static Slot of(WatchedCluster cluster) {
+            return new Slot(cluster.evaluator().nextHeartbeatNanos(), cluster);
+        }
+    }
 
     /**
      * @param clusters a live view; call {@link #reschedule} after it changes
@@ -45,29 +57,41 @@ final class HeartbeatTimer {
     }
 
     void reschedule() {
+        queue.clear();
+        clusters.forEach(cluster -> queue.add(Slot.of(cluster)));
+        arm();
+    }
+
+    private void arm() {
         if (sending) {
             return;
         }
-        long now = clock.nanos();
-        clusters.stream()
-                .mapToLong(cluster -> cluster.evaluator().nextHeartbeatNanos())
-                .map(due -> due - now + Math.floorMod(-due, STEP_NANOS))
-                .min()
-                .ifPresentOrElse(delay -> alarm.setIn(Duration.ofNanos(delay)), alarm::cancel);
+        Slot next = queue.peek();
+        if (next == null) {
+            alarm.cancel();
+        } else {
+            alarm.setIn(
+                    Duration.ofNanos(next.dueNanos() - clock.nanos() + Math.floorMod(-next.dueNanos(), STEP_NANOS)));
+        }
     }
 
     private void sendDue() {
         long now = clock.nanos();
-        List<WatchedCluster> due = clusters.stream()
-                .filter(cluster -> cluster.evaluator().takeHeartbeat(now))
-                .toList();
+        List<WatchedCluster> due = new ArrayList<>();
+        while (!queue.isEmpty() && now - queue.element().dueNanos() >= 0) {
+            WatchedCluster cluster = queue.remove().cluster();
+            if (cluster.evaluator().takeHeartbeat(now)) {
+                due.add(cluster);
+            }
+            queue.add(Slot.of(cluster));
+        }
         sending = true;
         Future.succeededFuture(due)
                 .compose(send)
                 .onFailure(failure -> logger.error("poll_attempt_failed", failure))
                 .onComplete(sent -> {
                     sending = false;
-                    reschedule();
+                    arm();
                 });
     }
 }
