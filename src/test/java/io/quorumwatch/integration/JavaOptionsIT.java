@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,19 @@ class JavaOptionsIT {
             assertThat(process.awaitSuccess(Waiting.LIMIT))
                     .anyMatch(line -> line.endsWith("Heap Initial Capacity: 32M"))
                     .anyMatch(line -> line.endsWith("Heap Max Capacity: " + limit));
+        }
+    }
+
+    /** The file is invalid, so the agent ends as soon as it has read it. */
+    @ParameterizedTest
+    @CsvSource({"'', 200M", "-Xmx300m, 32M"})
+    void aLargeConfigurationGetsALargerInitialHeapUnlessTheUserSetsTheHeap(String options, String initial)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("large.yaml"), "- 1234567\n".repeat(6400));
+        try (ChildProcess process = AgentProcess.command(
+                directory, options + " -Xlog:gc+init:stderr", List.of("run", "--config", file.toString()))) {
+            assertThat(process.awaitLine("the heap", Waiting.LIMIT, line -> line.contains("Heap Initial Capacity")))
+                    .endsWith(": " + initial);
         }
     }
 }
