@@ -124,8 +124,8 @@ final class RestartCheck {
                 "The cluster may still count on it. First check its process; if it is stopped, starting it is safe.";
             default -> {
                 if (!quorum.unreliable().isEmpty() && quorum.mayVote(target)) {
-                    yield "Other voters are not serving reliably, so the majority may depend on it. Restore them first, unless the whole"
-                            + " cluster is already down.";
+                    yield "Other voters are not serving reliably, so the majority may depend on it. Restore them first, unless a"
+                            + " majority has already stopped.";
                 }
                 yield quorum.remaining() < quorum.majority() && quorum.mayVote(target)
                         ? "No connected majority is known to remain without it. Plan for an interruption first."
