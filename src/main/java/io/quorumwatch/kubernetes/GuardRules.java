@@ -111,14 +111,18 @@ final class GuardRules {
         if (!isNeeded(pod)) {
             return Optional.empty();
         }
-        String step = others(pod, Member::voter).size() > staying(pod)
-                ? "First restore or remove the voters that do not work, as quorumwatch explain describes."
-                : "The agent knows no other voter to restore, so first add one.";
+        List<String> unreliable = others(pod, other -> other.voter() && !stays(other)).stream()
+                .map(Member::name)
+                .toList();
+        String step = unreliable.isEmpty()
+                ? "The agent knows no other voter to restore, so first add one."
+                : "First restore or remove the voters that do not work (" + String.join(", ", unreliable)
+                        + "), as quorumwatch explain describes.";
         return Optional.of(refusal(
                 situation.isSettling(),
                 "majority-at-risk",
                 "Voters that are known to work and stay without it: " + staying(pod) + ". A majority is "
-                        + advice.majority() + ", so an override can stop the cluster. " + step));
+                        + advice.majority() + ", so an override can stop the cluster or lose writes. " + step));
     }
 
     /** A member that was removed from its cluster may keep running outside it, as a Vault node does. It will never serve again. */
@@ -145,11 +149,13 @@ final class GuardRules {
         return anyVoter(SERVES) || anyVoter(VOTES);
     }
 
-    /** If all members fail our checks while they replicate, the checks may be at fault, and the votes are still worth protecting. */
     private int staying(Member pod) {
-        Contribution.Kind reliable = anyVoter(SERVES) ? SERVES : VOTES;
-        return others(pod, other -> other.voter() && other.kind() == reliable && other.phase() == Phase.RUNNING)
-                .size();
+        return others(pod, other -> other.voter() && stays(other)).size();
+    }
+
+    /** If all members fail our checks while they replicate, the checks may be at fault, and the votes are still worth protecting. */
+    private boolean stays(Member member) {
+        return member.kind() == (anyVoter(SERVES) ? SERVES : VOTES) && member.phase() == Phase.RUNNING;
     }
 
     /** For a pod whose vote is not needed, but which restart advice does not approve. */

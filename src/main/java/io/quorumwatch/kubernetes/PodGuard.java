@@ -131,7 +131,7 @@ final class PodGuard {
                 return Future.succeededFuture();
             }
             return review(refused.removal.asDryRun(pod), Duration.ZERO)
-                    .onSuccess(decision -> refused.checked(decision.allowed(), clock.wall()));
+                    .onSuccess(decision -> refused.checked(decision, clock.wall()));
         });
     }
 

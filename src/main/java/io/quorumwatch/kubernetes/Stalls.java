@@ -1,15 +1,19 @@
 package io.quorumwatch.kubernetes;
 
 import io.quorumwatch.client.PodObject;
+import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Follows refused removals, to find those that have become safe although their callers no longer retry. Pure. */
+/** Follows refused removals, to find those that are safe but no longer retried, and rollouts that are held without an alert. Pure. */
 final class Stalls {
 
     private static final Duration RECHECK = Duration.ofSeconds(20);
@@ -20,6 +24,20 @@ final class Stalls {
 
     private static final Duration FOLLOWED_FOR = Duration.ofDays(1);
 
+    /** These refuse in a cluster without any fault, so no incident says that something needs a person. */
+    private static final Set<String> WITHOUT_INCIDENT = Stream.of(
+                    Reason.PROFILE_CONSTRAINT,
+                    Reason.NO_SUCCESSOR,
+                    Reason.NEEDED_TO_COMMIT,
+                    Reason.SETTING_UNKNOWN,
+                    Reason.AMBIGUOUS_ADDRESS,
+                    Reason.MEMBERSHIP_UNKNOWN)
+            .map(Reason::word)
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** Since when a refusal has held a rollout, and its message once that is worth a warning. */
+    private record Hold(Instant since, @Nullable String message) {}
+
     /** The latest refusal of one pod. */
     static final class Refused {
 
@@ -29,6 +47,7 @@ final class Stalls {
         private Instant checkedAt;
         private @Nullable Instant safeSince;
         private boolean stalled;
+        private @Nullable Hold hold;
 
         private Refused(Removal removal, PodObject pod, Instant at) {
             this.removal = removal;
@@ -38,8 +57,16 @@ final class Stalls {
         }
 
         /** Takes the result of a dry run. */
-        void checked(boolean safe, Instant now) {
-            if (!safe) {
+        void checked(Decision decision, Instant now) {
+            // Every other caller shows the refusal to a person.
+            if (removal.isByStatefulSet() && WITHOUT_INCIDENT.contains(decision.reason())) {
+                Instant since = hold == null ? now : hold.since();
+                hold = new Hold(
+                        since, now.isBefore(since.plus(STALLED_AFTER)) ? null : String.join(" ", decision.messages()));
+            } else {
+                hold = null;
+            }
+            if (!decision.allowed()) {
                 safeSince = null;
             } else if (safeSince == null) {
                 safeSince = now;
@@ -56,7 +83,11 @@ final class Stalls {
     private final Map<String, Refused> byPod = new TreeMap<>();
 
     void add(Removal removal, PodObject pod, Instant now) {
-        byPod.put(pod.name(), new Refused(removal, pod, now));
+        Refused latest = new Refused(removal, pod, now);
+        Refused earlier = byPod.put(pod.name(), latest);
+        if (earlier != null && earlier.pod.uid().equals(pod.uid())) {
+            latest.hold = earlier.hold;
+        }
     }
 
     void forget(Refused refused) {
@@ -80,9 +111,16 @@ final class Stalls {
     /** What has stalled and how to resume it, by the pod's namespace and name. */
     SortedMap<String, String> steps() {
         SortedMap<String, String> steps = new TreeMap<>();
-        byPod.values().stream()
-                .filter(each -> each.stalled)
-                .forEach(each -> steps.put(each.removal.namespace() + "/" + each.pod.name(), step(each)));
+        for (Refused each : byPod.values()) {
+            String held = each.hold == null ? null : each.hold.message();
+            if (each.stalled || held != null) {
+                steps.put(
+                        each.removal.namespace() + "/" + each.pod.name(),
+                        each.stalled
+                                ? step(each)
+                                : "The guard holds the StatefulSet " + each.pod.statefulSet() + ". " + held);
+            }
+        }
         return steps;
     }
 

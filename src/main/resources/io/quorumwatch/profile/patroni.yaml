@@ -148,8 +148,8 @@ restart-advice:
   refuse:
     - signal: paused-primary
       message: >-
-        The cluster is paused, so no replica would take over from {member}. To restart only Patroni, stay paused: PostgreSQL keeps running.
-        To restart PostgreSQL or the host, run `patronictl resume` first.
+        The cluster is paused, so no replica would take over from {member}. To restart PostgreSQL or the host, or to delete its pod, run
+        `patronictl resume` first. To restart only Patroni, stay paused: PostgreSQL keeps running.
     - {signal: failsafe, of: any, message: "Failsafe mode is active on {member}, so the primary demotes itself if any node stops. Restore the DCS first."}
   warn:
     - {signal: leads, message: "Run `patronictl switchover` first, and check the result with `patronictl list`: it can exit with 0 after a failure."}

@@ -69,8 +69,9 @@ final class ScalingScenarios {
                 .with("- --client-cert-auth", "- --client-cert-auth\n            - --initial-cluster-token=second"));
         site.awaitNotification("history-lost");
         Time.sleep(Duration.ofSeconds(20));
+        // The update is still a page if it comes while the outage's conditions are clearing.
         require(
-                site.messages().equals(List.of("page statefulset-deleted", "warning history-lost")),
+                String.join(", ", site.messages()).matches("page statefulset-deleted, (page|warning) history-lost"),
                 "notified: " + site.messages());
         String response = site.dryRun("etcd-0");
         require(
