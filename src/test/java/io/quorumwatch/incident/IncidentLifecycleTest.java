@@ -49,6 +49,53 @@ class IncidentLifecycleTest {
     }
 
     @Test
+    void anUnchangedIncidentIsDiagnosedEveryHalfMinuteAndAChangeAtOnce() {
+        var unused = stopsM2();
+        var unusedSettling = evaluationsIn(200);
+
+        assertThat(evaluationsIn(120)).isEqualTo(4);
+        committee.answers("m2");
+        assertThat(evaluationsIn(1)).isEqualTo(1);
+    }
+
+    private int evaluationsIn(int seconds) {
+        int evaluations = 0;
+        for (int second = 0; second < seconds; second++) {
+            if (committee.passes(1).ledger.isDue(committee.now())) {
+                var unused = review();
+                evaluations++;
+            }
+        }
+        return evaluations;
+    }
+
+    @Test
+    void theWaitForTheFirstScrapeIsNoOutage() {
+        Case starting = Case.beginning(3);
+        starting.ledger.accept(Readiness.UNKNOWN);
+
+        assertThat(pagesWithin(starting, 200)).isFalse();
+        assertThat(pagesWithin(starting.passes(1), 55)).isFalse();
+        assertThat(pagesWithin(starting, 10)).isTrue();
+    }
+
+    @Test
+    void aClusterThatIsNeverScrapedPagesAfterFiveMinutes() {
+        Case starting = Case.beginning(3);
+        starting.ledger.accept(Readiness.UNKNOWN);
+
+        assertThat(pagesWithin(starting, 295)).isFalse();
+        assertThat(pagesWithin(starting, 10)).isTrue();
+    }
+
+    private static boolean pagesWithin(Case cluster, int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            var unused = cluster.ledger.evaluate(cluster.isPausedFor(1).now());
+        }
+        return cluster.ledger.open() != null && cluster.ledger.open().severity().pages();
+    }
+
+    @Test
     void aCalmClusterHasNoIncident() {
         assertThat(review()).isNull();
         assertThat(committee.ledger.open()).isNull();

@@ -62,6 +62,7 @@ public final class Case {
     private final Map<String, State> members = new LinkedHashMap<>();
     private final Map<String, Verdict> said = new TreeMap<>();
     private List<Maintenance> declared = List.of();
+    private Consumer<ClusterState> states = state -> {};
     private Instant now = START;
 
     /** How a member behaves at present. */
@@ -212,6 +213,17 @@ public final class Case {
         var unused = file.read(reading);
         agentState = agentState.with(reading);
         boolean unusedChange = ledger.accept(agentState);
+        states.accept(agentState);
+    }
+
+    /** The listener gets the state after each further scrape. */
+    public Case onState(Consumer<ClusterState> listener) {
+        states = listener;
+        return this;
+    }
+
+    public ClusterState state() {
+        return agentState;
     }
 
     private MemberReading page(String name, State state) {
