@@ -673,7 +673,7 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: a member is lagging behind the leader{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          summary: '{{ $labels.watched }}: a member is lagging{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A member was more than 5 entries behind the leader in 3 consecutive scrapes, after correcting for the time between scrapes. It pages only if the lag is growing. This text quotes default thresholds; the cluster's may differ. Check the disk (`iostat -x 1 5`) and CPU load of the member, and its network path to the leader. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMemberLimitExceeded
         expr: quorumwatch:condition_firing:alerting{condition="member-limit-exceeded"}
