@@ -65,12 +65,7 @@ public enum Condition implements ConditionSpec {
             null,
             "the {term:cluster} restarted without some of its committed data",
             "Lost data"),
-    MEMBER_LAGGING(
-            Concern.RAFT,
-            AT_ONCE,
-            seconds(30),
-            "a {term:member} is lagging",
-            "Replication lag"),
+    MEMBER_LAGGING(Concern.RAFT, AT_ONCE, seconds(30), "a {term:member} is lagging", "Replication lag"),
     CATCH_UP_STUCK(
             Concern.RAFT, seconds(30), seconds(120), "a lagging {term:member} is not catching up", "Replication lag"),
     COMMIT_FROZEN(
