@@ -250,7 +250,7 @@ public final class IncidentLifecycle {
         List<Verdict> firing = file.verdicts().firing(now).stream()
                 .filter(verdict -> verdict.severity() != Severity.INFO)
                 .toList();
-        if (file.state().awaitsFirstScrape()) {
+        if (agentOverloaded && file.state().awaitsFirstScrape()) {
             notReady.awaitFirstScrape(now);
         }
         Verdict outage = notReady.evaluate(

@@ -33,7 +33,7 @@ final class OutageRule {
     /** Every cluster is briefly not ready when its evaluation starts. That is not worth persisting, and must not page. */
     static final Duration WARM_UP = Duration.ofSeconds(15);
 
-    /** How long a cluster may wait for its first scrape before that counts as an outage. A large agent starts its clusters in turn. */
+    /** How long a cluster may wait for its first scrape by an overloaded agent, which starts its clusters in turn. */
     static final Duration FIRST_SCRAPE_WITHIN = Duration.ofMinutes(4);
 
     /** The pending period of a proven outage. The election allowance has already passed when it begins. */
@@ -70,7 +70,7 @@ final class OutageRule {
         since = since == null || firing != null ? since : since.plus(gap);
     }
 
-    /** Call before each evaluation until the cluster's first scrape. The pending period then begins with that scrape. */
+    /** Call before each evaluation while the cluster waits for its first scrape. The pending period then begins after that wait. */
     void awaitFirstScrape(Instant now) {
         awaitedSince = Instants.earlier(Objects.requireNonNullElse(awaitedSince, now), now);
         if (!restored && firing == null && now.isBefore(awaitedSince.plus(FIRST_SCRAPE_WITHIN))) {

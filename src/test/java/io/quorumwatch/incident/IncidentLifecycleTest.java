@@ -2,8 +2,10 @@ package io.quorumwatch.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
+import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -13,6 +15,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.incident.diagnosis.Case;
 import io.quorumwatch.incident.journal.ClusterMemory;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -70,9 +74,8 @@ class IncidentLifecycleTest {
     }
 
     @Test
-    void theWaitForTheFirstScrapeIsNoOutage() {
-        Case starting = Case.beginning(3);
-        starting.ledger.accept(Readiness.UNKNOWN);
+    void theWaitForAnOverloadedAgentsFirstScrapeIsNoOutage() {
+        Case starting = startsOnAnOverloadedAgent();
 
         assertThat(pagesWithin(starting, 200)).isFalse();
         assertThat(pagesWithin(starting.passes(1), 55)).isFalse();
@@ -81,11 +84,18 @@ class IncidentLifecycleTest {
 
     @Test
     void aClusterThatIsNeverScrapedPagesAfterFiveMinutes() {
-        Case starting = Case.beginning(3);
-        starting.ledger.accept(Readiness.UNKNOWN);
+        Case starting = startsOnAnOverloadedAgent();
 
         assertThat(pagesWithin(starting, 295)).isFalse();
         assertThat(pagesWithin(starting, 10)).isTrue();
+    }
+
+    private static Case startsOnAnOverloadedAgent() {
+        Case starting = Case.beginning(3);
+        ComponentHealth lag = new ComponentHealth(
+                "agent/lag", HealthStatus.AFFECTED, "lagging", Case.START, Case.START, true, Map.of());
+        starting.ledger.accept(Aggregate.of(new TreeMap<>(Map.of(lag.name(), lag)), Case.START, Map.of()));
+        return starting;
     }
 
     private static boolean pagesWithin(Case cluster, int seconds) {
