@@ -6,7 +6,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +45,12 @@ public final class FreePorts {
             if (CLAIMS.tryLock(port, 1, false) == null) {
                 return false;
             }
-            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+            // A process that another test starts holds a copy of this socket for a moment. Only a listening one would
+            // block the port.
+            try (Socket probe = new Socket()) {
+                probe.setReuseAddress(true);
+                probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            }
             return true;
         } catch (IOException inUse) {
             return false;
