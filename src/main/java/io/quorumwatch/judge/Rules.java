@@ -77,8 +77,9 @@ public interface Rules {
     }
 
     /**
-     * Like {@link #assess}, for a heartbeat in the same circumstances as {@link #assessScrape}. It may leave out every finding that only a
-     * scrape or a deadline can change, unless an output shows its {@link io.quorumwatch.bus.Figures}. A full assessment follows every minute.
+     * Like {@link #assess}, for a heartbeat before the first scrape, or in the same circumstances as {@link #assessScrape}. It may leave out
+     * every finding that only a scrape or a deadline can change, unless an output shows its {@link io.quorumwatch.bus.Figures}. A full
+     * assessment follows every minute.
      */
     default void assessHeartbeat(Instant now, ClusterView view, Findings findings) {
         assess(now, view, findings);

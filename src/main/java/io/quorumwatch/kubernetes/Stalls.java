@@ -58,7 +58,7 @@ final class Stalls {
 
         /** Takes the result of a dry run. */
         void checked(Decision decision, Instant now) {
-            // Every other caller shows the refusal to a person.
+            // The StatefulSet controller leaves its refusals only in events.
             if (removal.isByStatefulSet() && WITHOUT_INCIDENT.contains(decision.reason())) {
                 Instant since = hold == null ? now : hold.since();
                 hold = new Hold(
