@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JVM options that the launcher chooses, as seen by a stand-in for {@code java}. */
 @Timeout(60)
@@ -24,6 +25,7 @@ class LauncherIT {
             #!/bin/sh
             for option; do
               case $option in
+                -XX:+PrintFlagsFinal) echo " size_t MaxHeapSize = $((${LIMIT_MB:-0} << 20)) UsePSAdaptiveSurvivorSizePolicy" ;;
                 -XX:DumpLoadedClassList=*) echo class >"${option#*=}" ;;
                 -XX:SharedArchiveFile=*) [ "$1" != -Xshare:dump ] || { [ -z "$FAIL" ] && echo archive >"${option#*=}"; exit; } ;;
               esac
@@ -64,6 +66,46 @@ class LauncherIT {
         assertThat(command.contains("-XX:+UseSerialGC")).isEqualTo(small);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "6000, 0, 14000, -Xms1800m -XX:MaxNewSize=900m -XX:NewSize=900m",
+        "0, 2000, 14000, -Xms1800m -XX:MaxNewSize=900m -XX:NewSize=900m",
+        "1000, 0, 14000, -Xms300m -XX:MaxNewSize=640m -XX:NewSize=150m",
+        "6000, 0, 1200, -Xms600m -XX:NewSize=300m",
+        "6000, 0, 300, -Xms150m",
+        "100, 0, 14000, -XX:MaxNewSize=640m"
+    })
+    void theHeapFollowsTheMembersWithinItsLimit(int listed, int discovering, int limitMegabytes, String expected)
+            throws Exception {
+        String line = "%-79s\n";
+        Files.writeString(
+                home.resolve("fleet.yaml"),
+                line.formatted("- member").repeat(listed)
+                        + line.formatted("- discover:").repeat(discovering));
+
+        List<String> options = List.of(launch("run fleet.yaml", Map.of("LIMIT_MB", "" + limitMegabytes))
+                .split(" ", -1));
+
+        assertThat(options)
+                .filteredOn(option -> option.matches("-Xms.*|.*NewSize=.*"))
+                .containsExactly(expected.split(" ", -1));
+        List<String> jvm = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "@scripts/java.options",
+                "-Xmx" + limitMegabytes + "m"));
+        options.stream().filter(option -> option.startsWith("-X")).forEach(jvm::add);
+        jvm.add("-version");
+        assertThat(output(new ProcessBuilder(jvm))).doesNotContainIgnoringCase("warning");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xmx2g", "-XX:MaxRAMPercentage=40", "-XX:SurvivorRatio=8", "-XX:+UseG1GC"})
+    void theUsersOwnHeapOptionsReplaceTheLaunchers(String option) throws Exception {
+        assertThat(launch("run large.yaml", Map.of("LIMIT_MB", "14000", "QUORUMWATCH_JAVA_OPTIONS", option)))
+                .contains(option)
+                .doesNotContain("-Xms", "NewSize");
+    }
+
     @Test
     void onlyASmallAgentCompilesEarly() throws Exception {
         String option = "-XX:CompileThresholdScaling";
@@ -97,12 +139,15 @@ class LauncherIT {
     private String launch(String arguments, Map<String, String> variables) throws Exception {
         List<String> command = new ArrayList<>(List.of("sh", "bin/quorumwatch"));
         command.addAll(List.of(arguments.split(" ", -1)));
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
         builder.environment().keySet().retainAll(List.of("PATH"));
         builder.environment().putAll(Map.of("JAVA_HOME", home.toString(), "HOME", home.toString()));
         builder.environment().putAll(variables);
-        Process process = builder.start();
+        return output(builder);
+    }
+
+    private static String output(ProcessBuilder builder) throws Exception {
+        Process process = builder.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         return output.strip();
