@@ -13,6 +13,7 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.URI;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  */
 public record Endpoint(String host, int port, boolean tls, String path, String authority, Access access) {
     private static final int MIN_SECRET_LENGTH = 8;
+    private static final Pattern PORT_OR_BRACKET = Pattern.compile(":\\d+$|[\\[\\]]");
 
     /**
      * Splits a URL.
@@ -76,7 +78,7 @@ public record Endpoint(String host, int port, boolean tls, String path, String a
 
     /** Returns the host of the URL. It differs from {@link #host} for a pod, which is contacted by its address. */
     public String name() {
-        return authority.replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "");
+        return PORT_OR_BRACKET.matcher(authority).replaceAll("");
     }
 
     /** Returns the request target for a path on this server. A forwarding proxy needs the absolute URL. */

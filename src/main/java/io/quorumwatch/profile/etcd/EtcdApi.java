@@ -104,7 +104,7 @@ final class EtcdApi implements ProbePlan.MemberList {
 
     @Override
     public @Nullable List<URI> tlsPeerUrls(ProbeResult result) {
-        List<Peer> members = ProbeReport.of(result).members();
+        List<Peer> members = ProbeReport.membersOf(result);
         return members == null
                 ? null
                 : members.stream()

@@ -72,6 +72,11 @@ record ProbeReport(
                 foreignHealthError(health));
     }
 
+    /** Returns the {@link #members()} of a probe without parsing its other responses. */
+    static @Nullable List<Peer> membersOf(ProbeResult probe) {
+        return members(gatewayResult(probe.responses().get(EtcdApi.MEMBERS.name())));
+    }
+
     private static @Nullable String foreignHealthError(JsonNode health) {
         String reason = health.path("reason").asText();
         return health.path("health").asBoolean(true)

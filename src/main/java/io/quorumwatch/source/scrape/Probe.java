@@ -111,7 +111,10 @@ final class Probe {
         if (response.failure() != null) {
             return new Response(0, "", response.failure());
         }
-        String json = response.body().stripLeading().startsWith("{") ? response.body() : "";
+        if (!response.body().stripLeading().startsWith("{")) {
+            return new Response(response.status(), "", null);
+        }
+        String json = response.body();
         return new Response(response.status(), response.status() == 200 ? json : exchange.scrub(json), null);
     }
 
