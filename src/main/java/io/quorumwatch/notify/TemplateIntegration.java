@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Posts a webhook's own body template, usually to a chat service. */
 record TemplateIntegration(BodyTemplate template) implements Integration {
@@ -18,6 +19,9 @@ record TemplateIntegration(BodyTemplate template) implements Integration {
     private static final int MAX_FOOTER = 200;
 
     private static final int MAX_LINES = 30;
+
+    /** Matches only from the start of a run of white space, or else a long run would take quadratic time. */
+    private static final Pattern LINE_BREAK = Pattern.compile("(?<!\\s)\\s*\n\\s*");
 
     @Override
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {
@@ -70,7 +74,7 @@ record TemplateIntegration(BodyTemplate template) implements Integration {
 
     /** A line costs about 100 bytes in a card, so the last one takes the rest. */
     private static List<String> lines(String text) {
-        return text.isBlank() ? List.of() : List.of(text.strip().split("\\s*\n\\s*", MAX_LINES));
+        return text.isBlank() ? List.of() : List.of(LINE_BREAK.split(text.strip(), MAX_LINES));
     }
 
     /** Control characters become spaces first, because that changes what is markup. Lookalikes can be longer, so it cuts again. */
