@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 final class RunbookParser {
 
     private static final String GENERIC = "generic-runbook.yaml";
+    private static final ProfileNode GENERIC_FILE = generic();
     private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]{0,63}");
 
     private final Catalogue catalogue;
@@ -47,7 +48,7 @@ final class RunbookParser {
     }
 
     private Runbook parse() {
-        List<ProfileNode> files = new ArrayList<>(List.of(generic()));
+        List<ProfileNode> files = new ArrayList<>(List.of(GENERIC_FILE));
         files.addAll(catalogue.runbook());
         files.forEach(file -> file.get("symptoms").entries().forEach(this::addGroup));
         for (ProfileNode file : files) {
