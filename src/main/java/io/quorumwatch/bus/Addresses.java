@@ -125,10 +125,10 @@ public final class Addresses {
      *
      * <p><b>Sent by</b> the health aggregator, for the watcher of each concern. <b>When</b>: at once on each change of state, severity or
      * reason, and as a heartbeat (with {@code previous} equal to {@code state}) every 5 s, which also carries the present {@link Figures};
-     * where rounds are judged, also with each look or line that tells of a new one. Other evidence of a false condition may be a minute
-     * old. <b>Order</b>: of one condition and subject, {@code at}
-     * never goes back, and {@code previous} is the {@code state} of the verdict before. <b>Repetition</b>: heartbeats repeat what is known;
-     * do not take them for news. <b>Silence</b> of a concern for more than three heartbeats means that its judge is dead, and is a failure,
+     * where rounds are judged, also with each scrape or log line that shows a new one. Other evidence of a false condition may be a minute old.
+     * <b>Order</b>: of one condition and subject, {@code at} never goes back, and {@code previous} is the {@code state} of the verdict before.
+     * <b>Repetition</b>: heartbeats repeat what is known; do not take them for news.
+     * <b>Silence</b> of a concern for more than three heartbeats means that its judge is dead, and is a failure,
      * never an all-clear. Silence of one subject while its condition goes on to be judged for others means that the subject has left.
      */
     public static String verdict(String cluster) {

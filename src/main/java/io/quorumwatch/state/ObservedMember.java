@@ -4,6 +4,7 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.config.MemberConfig;
@@ -205,6 +206,11 @@ public final class ObservedMember {
     /** Why the latest scrape failed; null if it did not. */
     public @Nullable RequestFailure scrapeFailure() {
         return latest == null ? null : latest.cause();
+    }
+
+    /** Whether its host name led to it before, and no longer resolves. */
+    public boolean lostItsName() {
+        return latest != null && latest.failure() == ScrapeFailure.DNS && lastSuccess() != null;
     }
 
     /** The error of the latest scrape if the member's certificate is outside its validity period, so that every client rejects it. */

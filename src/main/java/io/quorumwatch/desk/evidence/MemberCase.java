@@ -124,6 +124,10 @@ public final class MemberCase {
         return new LastLook(observed().latest());
     }
 
+    public boolean lostItsName() {
+        return observed().lostItsName();
+    }
+
     /** Whether it has been scraped, successfully or not. */
     public boolean looked() {
         return observed().latest() != null;

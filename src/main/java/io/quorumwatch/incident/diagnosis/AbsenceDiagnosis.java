@@ -49,7 +49,7 @@ final class AbsenceDiagnosis implements Diagnosis {
             return pod;
         }
         Instant since = member.outage().failsSoSince();
-        if (ProcessFacts.lostItsName(member)) {
+        if (member.lostItsName()) {
             return "its host name has not resolved since " + time(since);
         }
         return member.gone()

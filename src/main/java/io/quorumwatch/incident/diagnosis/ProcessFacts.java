@@ -1,7 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.RequestFailure;
-import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -29,11 +28,6 @@ public final class ProcessFacts {
     static boolean keepsErring(@Nullable MemberCase member, Instant now) {
         Instant since = member == null ? null : member.history().observed().failingSince();
         return respondsWithError(member) && since != null && now.isAfter(since.plus(JOINS_WITHIN));
-    }
-
-    /** Whether its name led to it before, and is not known any more. */
-    static boolean lostItsName(MemberCase member) {
-        return member.look().failure() == ScrapeFailure.DNS && member.page() != null;
     }
 
     /** Whether its scrapes get status 500, from itself or from a proxy such as etcd's grpc-proxy. */

@@ -1,7 +1,6 @@
 package io.quorumwatch.state.picture;
 
 import io.quorumwatch.bus.RequestFailure;
-import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.config.Pod;
@@ -110,9 +109,7 @@ final class Presences {
         // etcd's grpc-proxy responds with 500. Only in a mesh can the peers show that it is not the member itself.
         boolean inMesh =
                 state.topology() == Topology.MESH && state.membership().group().contains(member.name());
-        return failure.mayComeFromProxy()
-                || (failure.status() == 500 && inMesh)
-                || (failure.reason() == ScrapeFailure.DNS && member.lastSuccess() != null);
+        return failure.mayComeFromProxy() || (failure.status() == 500 && inMesh) || member.lostItsName();
     }
 
     private static boolean passedCheckAfter(ObservedMember member, Instant time) {
