@@ -1,6 +1,7 @@
 package io.quorumwatch.judge;
 
 import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
@@ -11,6 +12,7 @@ import io.quorumwatch.watcher.Watchers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Evaluates every rule of one cluster in full at every step. Rule tests use it, and it is the oracle for incremental evaluation. */
 public final class JudgePanel {
@@ -20,8 +22,13 @@ public final class JudgePanel {
     private Instant latest = Instant.MIN;
 
     public JudgePanel(WatchPlan plan) {
+        this(plan, concern -> true);
+    }
+
+    JudgePanel(WatchPlan plan, Predicate<Concern> evaluated) {
         state = ClusterState.initial(plan);
         judges = Watchers.rulesFor(plan).stream()
+                .filter(rules -> evaluated.test(rules.concern()))
                 .map(rules -> new ConcernJudge(plan, rules))
                 .toList();
     }

@@ -120,6 +120,7 @@ class ResumptionTest {
 
     @Test
     void changesOfTheLeaderThatWereCountedBeforeCountOn() {
+        scene.limitTo(Condition.LEADER_CHURN);
         scene.run(10);
         leadOneAfterTheOther(2, 3, 2);
         scene.expect(Condition.LEADER_CHURN, VerdictState.OK);
@@ -133,6 +134,7 @@ class ResumptionTest {
 
     @Test
     void aCrashLoopIsOverWhenItsTimeIsAndNotWhenTheAgentIsStartedAnew() {
+        scene.limitTo(Condition.CRASH_LOOP);
         scene.run(10);
         for (int start = 0; start < 3; start++) {
             scene.actor(3).restarts();
@@ -168,6 +170,7 @@ class ResumptionTest {
 
     @Test
     void aCatalogueThatHasShiftedHasNotBecomeUsualByARestart() {
+        scene.limitTo(Condition.CATALOG_SHIFT);
         scene.all(actor -> actor.says(Signal.CATALOG_SIZE, 40));
         scene.run(200);
         scene.all(actor -> actor.says(Signal.CATALOG_SIZE, 30));

@@ -3,6 +3,7 @@ package io.quorumwatch.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -22,6 +23,7 @@ import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.mosaik.BaselineRules;
+import io.quorumwatch.testing.CanIgnoreReturnValue;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +55,7 @@ public final class Scene {
     private final Duration pollEvery;
     private WatchPlan plan;
     private JudgePanel panel;
+    private @Nullable Concern only;
     private int saidBeforeRestart;
     private Instant now = BEGIN;
 
@@ -301,7 +304,7 @@ public final class Scene {
 
     /** The agent is started anew: it has forgotten everything. */
     public void agentRestarts() {
-        panel = new JudgePanel(plan);
+        panel = new JudgePanel(plan, this::evaluates);
         standing.clear();
         saidBeforeRestart = said.size();
     }
@@ -345,7 +348,27 @@ public final class Scene {
                 plan.cluster(),
                 Set.of("committee"),
                 Profiles.load().profile(profile).thresholds());
-        panel = new JudgePanel(plan);
+        panel = new JudgePanel(plan, this::evaluates);
+    }
+
+    /** Evaluates only the concern of this condition, which makes a long scene several times faster. Call it before the first step. */
+    @CanIgnoreReturnValue
+    public Scene limitTo(Condition condition) {
+        assertThat(said).as("verdicts before the limit").isEmpty();
+        only = condition.concern();
+        panel = new JudgePanel(plan, this::evaluates);
+        return this;
+    }
+
+    private boolean evaluates(Concern concern) {
+        return only == null || only == concern;
+    }
+
+    /** A test must not pass because the rule that it asks about was never evaluated. Null stands for all conditions. */
+    private void requireEvaluated(@Nullable Condition condition) {
+        if (only != null && (condition == null || condition.concern() != only)) {
+            throw new IllegalStateException("this scene evaluates only " + only);
+        }
     }
 
     /** The member of this number, from 1. */
@@ -457,6 +480,7 @@ public final class Scene {
 
     /** The conditions that fire, with their subjects. */
     public List<String> firing() {
+        requireEvaluated(null);
         return standing.values().stream()
                 .filter(Verdict::firing)
                 .map(verdict -> verdict.subject() == null
@@ -468,6 +492,7 @@ public final class Scene {
 
     /** Everything that was ever said of the condition. */
     public List<Verdict> said(Condition condition) {
+        requireEvaluated(condition);
         return said.stream()
                 .filter(verdict -> verdict.condition().equals(condition.key()))
                 .toList();
@@ -475,6 +500,7 @@ public final class Scene {
 
     /** What the agent that was started last has said of the condition for the subject. */
     public List<Verdict> saidSinceRestart(Condition condition, @Nullable String subject) {
+        requireEvaluated(condition);
         Topic topic = new Topic(condition.key(), subject);
         return said.stream()
                 .skip(saidBeforeRestart)
@@ -484,6 +510,7 @@ public final class Scene {
 
     /** Everything that has ever fired. */
     public List<Verdict> everFired() {
+        requireEvaluated(null);
         return said.stream().filter(Verdict::firing).toList();
     }
 }

@@ -29,6 +29,7 @@ class ShownOnceTest {
 
     @Test
     void anEscalationStandsForTheRestOfItsHalfHourWithItsLine() {
+        scene.limitTo(ESCALATION);
         scene.logs(2, EventKind.DUPLICATE_CLIENT, Map.of());
         scene.run(1000);
         Map<String, Object> evidence = scene.verdict(ESCALATION, MEMBER).evidence();

@@ -95,6 +95,7 @@ class SlowToShowTest {
     }
 
     private void outlastsARestart(Condition condition, @Nullable String subject, Consumer<Scene.Actor> fault) {
+        scene.limitTo(condition);
         scene.run(10);
         eachSecond(400, fault);
         scene.expect(condition, subject, VerdictState.FIRING);

@@ -563,6 +563,7 @@ class BondRulesTest {
 
     @Test
     void moreThanThreeLossesInTenMinutesAreFlapping() {
+        scene.limitTo(BOND_FLAPPING);
         scene.run(10);
         for (int loss = 0; loss < 4; loss++) {
             scene.expect(BOND_FLAPPING, "server-2", VerdictState.OK);
@@ -639,7 +640,7 @@ class BondRulesTest {
 
     @Test
     void aProcessThatStopsSlowlyBetweenManyLooksTakesItsBondsAlong() {
-        Scene three = Scene.committee(3, Duration.ofMillis(200));
+        Scene three = Scene.committee(3, Duration.ofMillis(200)).limitTo(BOND_FLAPPING);
         three.run(10);
         for (int time = 0; time < 4; time++) {
             three.actor(1).has(1);

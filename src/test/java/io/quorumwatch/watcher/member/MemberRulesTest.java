@@ -343,7 +343,7 @@ class MemberRulesTest {
             Random random = new Random(seed);
             int size = 2 + random.nextInt(4);
             boolean logged = random.nextBoolean();
-            Scene rolled = Scene.committee(size);
+            Scene rolled = Scene.committee(size).limitTo(CRASH_LOOP);
             rolled.run(30);
             List<Integer> order =
                     new ArrayList<>(IntStream.rangeClosed(1, size).boxed().toList());
@@ -356,7 +356,7 @@ class MemberRulesTest {
                     restart(rolled, List.of(member), 1 + random.nextInt(5), 4 + random.nextInt(25));
                 }
             }
-            assertThat(rolled.everFired()).as("seed %d", seed).noneMatch(CRASH_LOOP::isOf);
+            assertThat(rolled.said(CRASH_LOOP)).as("seed %d", seed).noneMatch(Verdict::firing);
             for (int exit = 0; exit < 3; exit++) {
                 restart(rolled, List.of(1), 2, 20);
             }

@@ -44,7 +44,7 @@ class EscalationRulesTest {
     private static final Profiles PROFILES = Profiles.load();
     private static final Path RECORDINGS = Path.of("src/test/resources/recordings/mosaik");
 
-    private final Scene scene = Scene.committee(3);
+    private final Scene scene = Scene.committee(3).limitTo(ESCALATION);
 
     static List<Path> recordings() throws IOException {
         try (Stream<Path> folders = Files.list(RECORDINGS)) {
