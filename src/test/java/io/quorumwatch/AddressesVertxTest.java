@@ -32,7 +32,7 @@ class AddressesVertxTest {
             requests: {status: {path: /status}}
             signals: {value: [{metrics: [value]}], status: [{request: status}]}
             checks: {read: {path: /check}}
-            rules: {always: {value: value, above: 0}}
+            rules: {always: {value: value, above: 0, for: {page: 0s}}}
             """;
 
     private static final String CONFIGURATION = """

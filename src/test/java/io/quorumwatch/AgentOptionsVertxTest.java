@@ -15,6 +15,7 @@ import io.quorumwatch.testing.process.Eventually;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -212,7 +213,9 @@ class AgentOptionsVertxTest {
         if (intercept) {
             assertThat(report(vertx, Addresses.HEALTH).await().components()).isNotEmpty();
         } else {
-            assertThatThrownBy(report(vertx, Addresses.HEALTH)::await).isInstanceOf(ReplyException.class);
+            Future<?> unanswered =
+                    vertx.eventBus().request(Addresses.HEALTH, "", new DeliveryOptions().setSendTimeout(2000));
+            assertThatThrownBy(unanswered::await).isInstanceOf(ReplyException.class);
         }
     }
 

@@ -69,7 +69,7 @@ class AgentRestartVertxTest {
     @Test
     void anIncidentThatIsOpenIsTheSameOneAfterwardsAndEndsWhenItIsSeenToBeOver() throws Exception {
         agent.start(kv());
-        agent.members.get(2).die();
+        agent.kill(2);
         Incident before = openIncident();
         agent.stop();
 
@@ -109,7 +109,7 @@ class AgentRestartVertxTest {
                 .await(Waiting.SECONDS, TimeUnit.SECONDS);
         agent.tells("http://127.0.0.1:" + hook.actualPort() + "/hook");
         agent.start(kv());
-        agent.members.get(2).die();
+        agent.kill(2);
         String id = openIncident().id();
         Eventually.passes(
                 "the hook is told", Waiting.LIMIT, () -> assertThat(told).contains("opened " + id));
@@ -133,7 +133,7 @@ class AgentRestartVertxTest {
     @Test
     void aClusterThatIsTakenOutMeanwhileLeavesNoOpenIncident() throws Exception {
         agent.start(kv());
-        agent.members.get(2).die();
+        agent.kill(2);
         Incident before = openIncident();
         agent.stop();
 
@@ -147,7 +147,7 @@ class AgentRestartVertxTest {
     @Test
     void anIncidentFollowsItsClusterThroughRenamesByReloadAndRestart() throws Exception {
         agent.start(kv());
-        agent.members.get(2).die();
+        agent.kill(2);
         String id = openIncident().id();
 
         agent.reload(kv().replace("name: kv", "name: store"));

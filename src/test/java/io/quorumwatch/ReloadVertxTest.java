@@ -112,7 +112,7 @@ class ReloadVertxTest {
     @Test
     void aConditionThatIsSwitchedOffHurtsHealthNoMore() throws Exception {
         agent.start(kv(""));
-        agent.members.get(2).die();
+        agent.kill(2);
         eventuallySays("/health/kv/member", "member-down");
 
         agent.reload(kv(", thresholds: {member-down: off}"));
@@ -124,7 +124,7 @@ class ReloadVertxTest {
     @Test
     void workThatIsDeclaredMeanwhileHoldsBackWhatFires() throws Exception {
         agent.start(kv(""));
-        agent.members.get(2).die();
+        agent.kill(2);
         eventuallySays("/api/v1/incidents", "member-down");
         String id = incident();
 
@@ -148,7 +148,7 @@ class ReloadVertxTest {
     @Test
     void aFindingStandsWhenTheClusterIsJudgedByOtherRules() throws Exception {
         agent.start(kv(""));
-        agent.members.get(2).die();
+        agent.kill(2);
         eventuallySays("/api/v1/incidents", "member-down");
         eventuallySays("/health/kv/member", "member-down");
         String id = incident();
@@ -165,7 +165,7 @@ class ReloadVertxTest {
     @Test
     void aMemberThatIsTakenOutTogetherWithAnotherChangeLeavesNoAlarm() throws Exception {
         agent.start(kv(""));
-        agent.members.get(2).die();
+        agent.kill(2);
         eventuallySays("/health/kv/member", "member-down");
         agent.members.remove(2);
 
@@ -177,7 +177,7 @@ class ReloadVertxTest {
     @Test
     void whatASilencedConditionFoundIsNotShownAsAFinding() throws Exception {
         agent.start(kv(""));
-        agent.members.get(2).die();
+        agent.kill(2);
         eventuallySays("/health/kv/member", "member-down");
 
         agent.reload(kv(", thresholds: {member-down: off}"));

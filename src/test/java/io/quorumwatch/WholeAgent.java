@@ -12,6 +12,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -82,6 +83,17 @@ final class WholeAgent {
         Agent agent = new Agent(config(clusters), VertxMetrics.newRegistry());
         running = agent;
         deployment = vertx.deployVerticle(agent).await(Waiting.SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Kills a member of {@code kv} once it has responded. For one that never has, the agent would wait 10 s. */
+    void kill(int member) throws Exception {
+        Eventually.passes(
+                "every member has responded",
+                Waiting.LIMIT,
+                () -> assertThat(get("/metrics").body().lines())
+                        .filteredOn(line -> line.matches("quorumwatch_member_up\\{.*watched=\"kv\".* 1(\\.0)?"))
+                        .hasSize(members.size()));
+        members.get(member).die();
     }
 
     void stop() throws Exception {

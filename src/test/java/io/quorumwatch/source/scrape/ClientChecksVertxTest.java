@@ -20,8 +20,8 @@ import io.quorumwatch.testing.MockApi;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.SkippingTime;
 import io.quorumwatch.time.SystemClock;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
@@ -52,6 +52,7 @@ class ClientChecksVertxTest {
 
     private Duration timeout = Checker.TIMEOUT;
     private Vertx vertx;
+    private volatile SkippingTime time;
     private MockApi member;
     private volatile boolean overloaded;
     private volatile Runnable atDeadline = () -> {};
@@ -63,12 +64,12 @@ class ClientChecksVertxTest {
     private final AgentClock clock = new AgentClock() {
         @Override
         public Instant wall() {
-            return Instant.now();
+            return time.wall();
         }
 
         @Override
         public long nanos() {
-            return running ? System.nanoTime() : nanos;
+            return running ? time.nanos() : nanos;
         }
     };
     private volatile boolean running = true;
@@ -86,12 +87,13 @@ class ClientChecksVertxTest {
         MemberReading reading = reader.read(
                 new Look("c", cluster.members().get(0), Instant.EPOCH, Instant.EPOCH, null, Page.EMPTY, false));
         CompletableFuture<Void> ended = new CompletableFuture<>();
+        time = new SkippingTime(vertx);
         List<Checker> checkers = new ClusterChecks(
                         vertx,
                         cluster,
                         reader,
                         ScrapeSettings.forVersion("test"),
-                        new Runner.Settings(Timers.of(vertx), clock, timeout, () -> {
+                        new Runner.Settings(time, clock, timeout, () -> {
                             atDeadline.run();
                             return overloaded;
                         }))
@@ -222,8 +224,7 @@ class ClientChecksVertxTest {
     @Test
     void anOverloadedAgentWaitsLongerButStillReportsATimeout() throws Exception {
         overloaded = true;
-        timeout = SHORT;
-        FakeMember silent = FakeMember.start(vertx, FakeAnswer.silence());
+        FakeMember silent = FakeMember.start(vertx, (socket, request) -> time.skipWaits());
 
         ClientCheck check =
                 check("checks: {read: {path: /kv}}", "", silent.metrics().toString());

@@ -15,6 +15,7 @@ import io.quorumwatch.testing.MockApi;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.SkippingTime;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Context;
@@ -91,6 +92,7 @@ class MemberProberVertxTest {
 
     @Test
     void anOverloadedAgentReplacesAnOldSuccessWithTheTimeout(Vertx vertx) throws Exception {
+        SkippingTime time = new SkippingTime(vertx);
         FakeMember member = FakeMember.start(vertx, FakeAnswer.page(""));
         Probe probe = new Probe(
                 new Connector(vertx, Waiting.LIMIT, ScrapeFixture.SETTINGS),
@@ -100,7 +102,7 @@ class MemberProberVertxTest {
         MemberProber prober = new MemberProber(
                 probe,
                 Duration.ofHours(1),
-                new Runner.Settings(Timers.of(vertx), new SystemClock(), Duration.ofSeconds(1), () -> true),
+                new Runner.Settings(time, time, Waiting.LIMIT, () -> true),
                 new PeerCertificates(url -> Future.failedFuture("no peers"), List::of, Duration.ofHours(1)),
                 () -> {});
         Context context = vertx.getOrCreateContext();
@@ -108,7 +110,7 @@ class MemberProberVertxTest {
         Waiting.await(OnContext.run(context, prober::probeSoon));
         assertThat(prober.latest().connection().failure()).isNull();
 
-        member.answers(FakeAnswer.silence());
+        member.answers((socket, request) -> time.skipWaits());
         Waiting.await(OnContext.run(context, prober::probeSoon));
         assertThat(prober.latest().connection().failure()).isEqualTo(ScrapeFailure.TIMEOUT);
     }
