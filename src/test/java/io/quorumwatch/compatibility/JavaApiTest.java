@@ -15,11 +15,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JavaApiTest {
+
+    private static File currentJar;
 
     /** Each jar has the classes that its release's manual offers. Up to 0.2.0, it also has every type in their signatures. */
     @ParameterizedTest
@@ -32,12 +35,12 @@ class JavaApiTest {
                 "api-72312fcd.jar",
                 "api-0a97c88f.jar"
             })
-    void keepsEveryReleasedClassAndMember(String release, @TempDir Path directory) throws Exception {
+    void keepsEveryReleasedClassAndMember(String release) throws Exception {
         Options options = Options.newDefault();
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
                         .compare(
                                 new JApiCmpArchive(Released.file(release).toFile(), "released"),
-                                new JApiCmpArchive(currentJar(directory), "current"))
+                                new JApiCmpArchive(currentJar, "current"))
                         .stream()
                         .filter(type -> type.getOldClass().isPresent())
                         .toList();
@@ -53,13 +56,13 @@ class JavaApiTest {
                 .isEmpty();
     }
 
-    private static File currentJar(Path directory) throws Exception {
+    @BeforeAll
+    static void packCurrentClasses(@TempDir Path directory) throws Exception {
         Path classes = Path.of(
                 Agent.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        File jar = directory.resolve("current.jar").toFile();
+        currentJar = directory.resolve("current.jar").toFile();
         ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
-        assertThat(tool.run(System.out, System.err, "c0f", jar.getPath(), "-C", classes.toString(), "."))
+        assertThat(tool.run(System.out, System.err, "c0f", currentJar.getPath(), "-C", classes.toString(), "."))
                 .isZero();
-        return jar;
     }
 }

@@ -59,7 +59,7 @@ class RunbookWordingTest {
         assertThat(scope.byCondition().keySet()).allSatisfy(key -> {
             String section = section(page, key);
             assertThat(section).contains("**First step**");
-            assertThat(section.replaceAll(".*for the cause and next step.*|.*for details.*", ""))
+            assertThat(section.replaceAll("(?m)^.*(for the cause and next step|for details).*", ""))
                     .as(key)
                     .contains(" step**");
         });

@@ -40,10 +40,7 @@ public final class PrometheusServer implements AutoCloseable {
 
     /** Starts it with one job for all targets, which are hosts with ports, and returns when it is ready. */
     public static PrometheusServer startOn(List<String> targets, String keptSeries) {
-        return launch(
-                SCRAPES + "  - {job_name: targets, static_configs: [{targets: [\"" + String.join("\", \"", targets)
-                        + "\"]}], metric_relabel_configs: [{source_labels: [__name__], action: keep, regex: '"
-                        + keptSeries + "'}]}\n");
+        return startOnClusters(List.of(targets), keptSeries, Duration.ofSeconds(1), List.of());
     }
 
     /** Like {@link #startOn}, with a label {@code cluster} for each list of targets, and rule files that it evaluates at the same interval. */
