@@ -63,9 +63,15 @@
     <skipITs>${skipTests}</skipITs>
     <test.java>${java.home}</test.java>
     <!-- One process runs the unit and Vert.x tests side by side, so that the rules are loaded and optimized once. -->
-    <unit.options>-XX:+UseParallelGC -Xmn768m -Xms1536m -XX:MaxRAMPercentage=50 -XX:MaxInlineLevel=9 -XX:InlineSmallCode=1000</unit.options>
+    <unit.options>-XX:+UseParallelGC -Xmn768m -Xms1536m -XX:MaxRAMPercentage=50 ${unit.compiler} ${huge.pages} ${unit.keys}</unit.options>
+    <!-- With more inlining, the quick set spends a fifth of its time on compiling. -->
+    <unit.compiler>-XX:MaxInlineLevel=3 -XX:InlineSmallCode=300 -XX:FreqInlineSize=50 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0</unit.compiler>
+    <!-- Only Linux has huge pages. -->
+    <huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</huge.pages>
+    <!-- Vert.x keeps PEM keys in a key store in memory, which would hash its password 10,000 times for each use. -->
+    <unit.keys>-Dkeystore.pkcs12.keyPbeIterationCount=1</unit.keys>
     <!-- In short processes, the optimizing compiler costs more CPU than it saves. -->
-    <test.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.options>
+    <test.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC</test.options>
     <!-- More processes than CPUs, because integration tests mostly wait for servers and timers. -->
     <it.forks>4</it.forks>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -397,6 +403,10 @@
           <compilerArgs>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseParallelGC</arg>
+            <arg>-J-Xms1g</arg>
+            <arg>-J-Xmn512m</arg>
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-XX:+UseTransparentHugePages</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -693,6 +703,7 @@
       <properties>
         <test.excluded-tags/>
         <it.tags/>
+        <unit.compiler>-XX:MaxInlineLevel=9 -XX:InlineSmallCode=1000 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0</unit.compiler>
       </properties>
       <build>
         <plugins>
