@@ -1,15 +1,11 @@
 package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.ClientCheck;
-import io.quorumwatch.bus.ComponentHealth;
-import io.quorumwatch.bus.HealthReport;
-import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RequestFailure;
-import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
@@ -58,10 +54,6 @@ final class IncidentFacts {
     }
 
     /** Whether the report shows that the agent's event loops are late. */
-    static boolean isAgentOverloaded(HealthReport report) {
-        ComponentHealth lag = report.components().get(ClusterConfig.AGENT + "/lag");
-        return lag != null && lag.status() != HealthStatus.READY;
-    }
 
     /**
      * Returns the present facts in the order of their kinds, and then the changes since just before the incident, oldest first.

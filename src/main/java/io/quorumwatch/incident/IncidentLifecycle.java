@@ -18,6 +18,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.StandingVerdicts;
+import io.quorumwatch.health.AgentLoad;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.BlindSpots;
@@ -65,6 +66,7 @@ public final class IncidentLifecycle {
     private final ErrorBarrier barrier;
     private final IncidentConditions conditions;
     private final OutageRule notReady = new OutageRule();
+    private final AgentDelay delay = new AgentDelay();
     private CauseTracker causeTracker;
     private IncidentTimer timer = new IncidentTimer();
     private Readiness readiness = Readiness.UNKNOWN;
@@ -76,6 +78,10 @@ public final class IncidentLifecycle {
     private List<String> refused = List.of();
 
     private boolean agentOverloaded;
+
+    /** Whether the last evaluation left out a verdict, which counts once the agent has caught up or a scrape fails. */
+    private boolean withheld;
+
     private boolean evidenceChanged;
     private boolean urgent;
     private Instant evaluatedAt = Instant.MIN;
@@ -179,7 +185,7 @@ public final class IncidentLifecycle {
     /** Takes the readiness of the cluster, and the health of its DCS, from this agent's own report. */
     public void accept(HealthReport report) {
         accept(Readiness.of(report, file.plan().watched()));
-        agentOverloaded = IncidentFacts.isAgentOverloaded(report);
+        agentOverloaded = AgentLoad.isOverloaded(report);
         // In a fleet, restart advice also knows a DCS that other agents watch, so a step cannot say that it refuses.
         DcsHealth own = DcsHealth.in(report);
         dcs = name -> Aggregate.partOf(report, name).isEmpty() ? null : own.doubt(name);
@@ -210,6 +216,7 @@ public final class IncidentLifecycle {
         boolean fresh = !now.isBefore(evaluatedAt)
                 && now.isBefore(evaluatedAt.plus(isUnchanged(now) ? UNCHANGED_REFRESH : REFRESH));
         return !readiness.ready()
+                || withheld
                 || (open != null
                         && (evidenceChanged
                                 || isUrgent()
@@ -247,11 +254,14 @@ public final class IncidentLifecycle {
     }
 
     private @Nullable Incident next(Instant now) {
-        List<Verdict> firing = file.verdicts().firing(now).stream()
-                .filter(verdict -> verdict.severity() != Severity.INFO)
+        delay.update(file.state(), readiness, agentOverloaded, now);
+        List<Verdict> all = file.verdicts().firing(now);
+        withheld = all.stream().anyMatch(delay::explains);
+        List<Verdict> firing = all.stream()
+                .filter(verdict -> verdict.severity() != Severity.INFO && !delay.explains(verdict))
                 .toList();
-        if (agentOverloaded && file.state().awaitsFirstScrape()) {
-            notReady.awaitFirstScrape(now);
+        if (delay.explainsReadiness()) {
+            notReady.postpone();
         }
         Verdict outage = notReady.evaluate(
                 file.plan(), OutageRule.anticipate(readiness, file.state().service(now), firing), firing, now);

@@ -33,9 +33,6 @@ final class OutageRule {
     /** Every cluster is briefly not ready when its evaluation starts. That is not worth persisting, and must not page. */
     static final Duration WARM_UP = Duration.ofSeconds(15);
 
-    /** How long a cluster may wait for its first scrape by an overloaded agent, which starts its clusters in turn. */
-    static final Duration FIRST_SCRAPE_WITHIN = Duration.ofMinutes(4);
-
     /** The pending period of a proven outage. The election allowance has already passed when it begins. */
     static final Duration PROVEN_PENDING = Duration.ofSeconds(10);
 
@@ -48,7 +45,6 @@ final class OutageRule {
             .map(Service.Reason::word)
             .collect(Collectors.toUnmodifiableSet());
 
-    private @Nullable Instant awaitedSince;
     private boolean restored;
     private @Nullable Instant startedAt;
     private @Nullable Instant since;
@@ -70,10 +66,9 @@ final class OutageRule {
         since = since == null || firing != null ? since : since.plus(gap);
     }
 
-    /** Call before each evaluation while the cluster waits for its first scrape. The pending period then begins after that wait. */
-    void awaitFirstScrape(Instant now) {
-        awaitedSince = Instants.earlier(Objects.requireNonNullElse(awaitedSince, now), now);
-        if (!restored && firing == null && now.isBefore(awaitedSince.plus(FIRST_SCRAPE_WITHIN))) {
+    /** Restarts the pending period and the warm-up, unless the outage is proven, has fired or began under an earlier agent. */
+    void postpone() {
+        if (!restored && firing == null && provenSince == null) {
             startedAt = null;
             since = null;
         }
@@ -139,6 +134,7 @@ final class OutageRule {
         }
         since = null;
         firing = null;
+        restored = false;
         return null;
     }
 

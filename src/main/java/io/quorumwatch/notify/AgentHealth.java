@@ -19,6 +19,11 @@ public interface AgentHealth {
         return Map.of();
     }
 
+    /** How many clusters have been stale for a minute while the agent is short of CPU. */
+    default int staleClusters() {
+        return 0;
+    }
+
     /** Whether members are being scraped and evaluated, whatever the results. */
     boolean isMonitoring();
 

@@ -29,6 +29,7 @@ final class AgentIncident {
 
     static final String FLEET_INCOMPLETE = "fleet-incomplete";
 
+    private static final String AGENT_OVERLOADED = "agent-overloaded";
     private static final String INTERNAL_ERROR = "internal-error";
     private static final String REMOVAL_STALLED = "removal-stalled";
 
@@ -45,6 +46,8 @@ final class AgentIncident {
             "Free disk space or fix the permissions of agent.journal-directory before you restart the agent.",
             INTERNAL_ERROR,
             "Search the agent's log for `internal_error`, which has the stack trace if something threw. Fix your own class, or report the bug.",
+            AGENT_OVERLOADED,
+            "Check the CPU load on the agent's host (`top`), and give the agent more CPU or raise poll-every. Until then, outages can be noticed late.",
             FLEET_INCOMPLETE,
             "Start the missing agent or restore its network. If it is gone for good, remove it from fleet.peers.");
 
@@ -84,6 +87,14 @@ final class AgentIncident {
 
     void stalledRemovals(Map<String, String> stepsByPod, Instant now) {
         stepsByPod.forEach((pod, step) -> fails(REMOVAL_STALLED, pod, Severity.WARNING, step, now));
+    }
+
+    /** It is a page, because it replaces those of the clusters that the agent does not see. */
+    void staleClusters(int clusters, Instant now) {
+        if (clusters > 0) {
+            String counted = clusters == 1 ? "1 cluster has" : clusters + " clusters have";
+            fails(AGENT_OVERLOADED, agent, Severity.PAGE, counted + " had no current result for over a minute", now);
+        }
     }
 
     /** Only the first agent opens this alert, and then it is the one to resolve it. */
@@ -163,6 +174,7 @@ final class AgentIncident {
             case INTERNAL_ERROR ->
                 "the agent has an internal error in " + subject + ", which "
                         + failure.error().replace(subject + " ", "");
+            case AGENT_OVERLOADED -> "the agent " + subject + " is short of CPU and skips scrapes";
             case REMOVAL_STALLED -> "the removal of the pod " + subject + " has stalled";
             default -> null;
         };

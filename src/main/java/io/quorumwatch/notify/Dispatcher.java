@@ -161,6 +161,7 @@ final class Dispatcher {
         agent.journal(health.journalError(), now);
         agent.internalErrors(health.barrier().errors(), now);
         agent.stalledRemovals(health.stalledRemovals(), now);
+        agent.staleClusters(health.staleClusters(), now);
         agent.fleet(shared.gate().missingAgents(), shared.gate().isFirst(), now);
         Incident own = agent.evaluate(now);
         if (own != null) {

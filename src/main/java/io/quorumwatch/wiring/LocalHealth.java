@@ -1,5 +1,6 @@
 package io.quorumwatch.wiring;
 
+import io.quorumwatch.health.AgentLoad;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.incident.IncidentTracker;
@@ -34,6 +35,11 @@ record LocalHealth(
     @Override
     public Map<String, String> stalledRemovals() {
         return report.stalledRemovals();
+    }
+
+    @Override
+    public int staleClusters() {
+        return AgentLoad.staleClusters(health.report(), clock.wall());
     }
 
     @Override

@@ -2,10 +2,8 @@ package io.quorumwatch.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
-import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -15,7 +13,6 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.incident.diagnosis.Case;
 import io.quorumwatch.incident.journal.ClusterMemory;
@@ -27,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -71,38 +67,6 @@ class IncidentLifecycleTest {
             }
         }
         return evaluations;
-    }
-
-    @Test
-    void theWaitForAnOverloadedAgentsFirstScrapeIsNoOutage() {
-        Case starting = startsOnAnOverloadedAgent();
-
-        assertThat(pagesWithin(starting, 200)).isFalse();
-        assertThat(pagesWithin(starting.passes(1), 55)).isFalse();
-        assertThat(pagesWithin(starting, 10)).isTrue();
-    }
-
-    @Test
-    void aClusterThatIsNeverScrapedPagesAfterFiveMinutes() {
-        Case starting = startsOnAnOverloadedAgent();
-
-        assertThat(pagesWithin(starting, 295)).isFalse();
-        assertThat(pagesWithin(starting, 10)).isTrue();
-    }
-
-    private static Case startsOnAnOverloadedAgent() {
-        Case starting = Case.beginning(3);
-        ComponentHealth lag = new ComponentHealth(
-                "agent/lag", HealthStatus.AFFECTED, "lagging", Case.START, Case.START, true, Map.of());
-        starting.ledger.accept(Aggregate.of(new TreeMap<>(Map.of(lag.name(), lag)), Case.START, Map.of()));
-        return starting;
-    }
-
-    private static boolean pagesWithin(Case cluster, int seconds) {
-        for (int second = 0; second < seconds; second++) {
-            var unused = cluster.ledger.evaluate(cluster.isPausedFor(1).now());
-        }
-        return cluster.ledger.open() != null && cluster.ledger.open().severity().pages();
     }
 
     @Test

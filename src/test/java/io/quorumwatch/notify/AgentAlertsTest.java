@@ -81,6 +81,25 @@ class AgentAlertsTest {
     }
 
     @Test
+    void anOverloadedAgentPagesOnceForAllClustersThatItSkips() {
+        for (int clusters : List.of(3, 120, 0, 40)) {
+            world.agent().staleClusters = clusters;
+            world.advance(20);
+        }
+        assertThat(world.pagerDuty.news()).containsExactly("agent page");
+        assertThat(world.slack.news()).containsExactly("agent page");
+        assertThat(world.slack.last().json().encode())
+                .contains(
+                        "is short of CPU and skips scrapes",
+                        "3 clusters have had no current result",
+                        "give the agent more CPU");
+
+        world.agent().staleClusters = 0;
+        world.advance(40);
+        assertThat(world.slack.news()).containsExactly("agent resolved");
+    }
+
+    @Test
     void aStalledRemovalIsReportedOnceWithItsStep() {
         world.agent().stalledRemovals = Map.of("storage/etcd-2", "Drain the node again.");
         world.advance(600);

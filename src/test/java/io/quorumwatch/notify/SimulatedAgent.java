@@ -32,6 +32,7 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     ErrorBarrier barrier = ErrorBarrier.NONE;
     boolean diskFull;
     Map<String, String> stalledRemovals = Map.of();
+    int staleClusters;
     boolean monitoring = true;
     boolean current = true;
     SortedMap<String, String> failing = new TreeMap<>();
@@ -213,6 +214,11 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     @Override
     public Map<String, String> stalledRemovals() {
         return stalledRemovals;
+    }
+
+    @Override
+    public int staleClusters() {
+        return staleClusters;
     }
 
     @Override

@@ -286,6 +286,10 @@ public final class Case {
         return each(names, state -> state.looked = false);
     }
 
+    public Case isScrapedAgain(String... names) {
+        return each(names, state -> state.looked = true);
+    }
+
     public Case bonds(int bonds, String... names) {
         return each(names, state -> state.signals.put(Signal.BONDS, (double) bonds));
     }

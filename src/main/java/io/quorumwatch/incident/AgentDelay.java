@@ -1,0 +1,52 @@
+package io.quorumwatch.incident;
+
+import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a cluster is unseen only because an overloaded agent has skipped its scrapes, or has not started them yet. That is one fault
+ * of the agent, which has its own alert, so for a limited time it opens no incident for each cluster.
+ *
+ * <p>Such an agent may evaluate a cluster less than once a minute, so no decision depends on having seen the delay begin or end.
+ */
+final class AgentDelay {
+
+    /** After this long, the cluster counts as unseen, whatever the reason. */
+    static final Duration LIMIT = Duration.ofMinutes(4);
+
+    private static final Set<String> LATE = Set.of(UnknownReason.STALE.word(), UnknownReason.NOT_LOOKED_YET.word());
+
+    private @Nullable Instant lateSince;
+    private boolean agentAtFault;
+
+    /** Call before each evaluation. */
+    void update(ClusterState state, Readiness readiness, boolean agentOverloaded, Instant now) {
+        boolean late =
+                !readiness.ready() && LATE.containsAll(readiness.reasons().values());
+        lateSince = late ? Instants.earlier(Objects.requireNonNullElse(lateSince, now), now) : null;
+        agentAtFault = agentOverloaded
+                && (lateSince == null || now.isBefore(lateSince.plus(LIMIT)))
+                && !state.members().isEmpty()
+                && state.members().stream().allMatch(member -> member.scrapeFailure() == null);
+    }
+
+    /** Whether the delay is the only reason that the cluster is not ready. */
+    boolean explainsReadiness() {
+        return agentAtFault && lateSince != null;
+    }
+
+    /** Whether the verdict only says that scrapes are missing, or just were. */
+    boolean explains(Verdict verdict) {
+        return agentAtFault
+                && Condition.WATCHER_BLIND.isOf(verdict)
+                && !verdict.evidence().containsKey("rejecting");
+    }
+}
