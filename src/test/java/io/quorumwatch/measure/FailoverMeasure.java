@@ -25,7 +25,7 @@ final class FailoverMeasure implements Measure {
 
     @Override
     public List<Row> rows(Effort effort) {
-        int clusters = effort.pick(300, 30);
+        int clusters = ManyTargets.scaled(effort.pick(300, 30));
         try (ManyTargets targets = ManyTargets.startSmall(clusters);
                 AgentFleet fleet = new AgentFleet(
                         targets.configuration()

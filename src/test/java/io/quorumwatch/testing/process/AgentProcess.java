@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.testing.Waiting;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ public final class AgentProcess implements AutoCloseable {
 
     /** The build sets options that save CPU in short runs. Benchmarks do not, and measure the agent as users run it. */
     private static final String JAVA_OPTIONS = System.getProperty("quorumwatch.java-options", "");
+
+    /** An agent that joins a fleet starts with all of its clusters, while the other agents share the CPUs. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
     private final WorkDirectory files;
     private final ChildProcess process;
@@ -110,7 +114,7 @@ public final class AgentProcess implements AutoCloseable {
         ChildProcess process = command(files.path(), javaOptions, arguments);
         try {
             String started =
-                    process.awaitLine("that it has started", Waiting.LIMIT, line -> line.contains("agent_started"));
+                    process.awaitLine("that it has started", START_TIMEOUT, line -> line.contains("agent_started"));
             Matcher listen = LISTEN.matcher(started);
             if (!listen.find()) {
                 throw new AssertionError("it does not say where it listens: " + started);
