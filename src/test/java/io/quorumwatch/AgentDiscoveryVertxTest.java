@@ -61,6 +61,16 @@ class AgentDiscoveryVertxTest {
         return "  - {name: kv, profile: etcd, poll-every: 200ms, discover: {file-sd: [\"*.json\"]}" + more + "}\n";
     }
 
+    /** Probes, and scrapes that time out on a busy machine, would open further connections. */
+    private static String withOneConnection(String more) {
+        return discovered(", probe-every: off, reconnect-every: 10m" + more).replace("200ms", "3s");
+    }
+
+    private void awaitUp(String member) throws Exception {
+        String series = "member_up{member=\"" + member + "\",watched=\"kv\"} 1";
+        String unused = eventually("/metrics", page -> page.contains(series));
+    }
+
     private void start(String more) throws Exception {
         agent.start(discovered(more));
         MessageConsumer<MemberReading> consumer =
@@ -153,13 +163,14 @@ class AgentDiscoveryVertxTest {
     @Test
     void aReloadKeepsWhatIsDiscovered() throws Exception {
         names(0, 1);
-        start("");
-        String unused = eventually("/metrics", page -> page.contains("member_up{member=\"m1\",watched=\"kv\"} 1"));
+        agent.start(withOneConnection(""));
+        awaitUp("m0");
         int connections = agent.members.get(0).connections();
 
-        agent.reload(discovered(
+        agent.reload(withOneConnection(
                 ", members: [{name: fixed, metrics: \"" + agent.members.get(2).metrics() + "\"}]"));
 
+        awaitUp("fixed");
         assertThat(eventually("/api/v1/clusters/kv", body -> hasMembers(body, "fixed", "m0", "m1")))
                 .isNotEmpty();
         assertThat(agent.members.get(0).connections()).isEqualTo(connections);
