@@ -53,8 +53,6 @@ final class IncidentFacts {
         picture = state.picture(now);
     }
 
-    /** Whether the report shows that the agent's event loops are late. */
-
     /**
      * Returns the present facts in the order of their kinds, and then the changes since just before the incident, oldest first.
      *
