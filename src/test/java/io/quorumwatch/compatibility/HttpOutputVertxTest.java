@@ -74,8 +74,13 @@ class HttpOutputVertxTest {
     void keepsJsonFieldsAndMetrics() throws Exception {
         Set<String> fields = new TreeSet<>();
         for (var fixture : FIXTURES.entrySet()) {
-            for (String directory :
-                    List.of("http/", "8b6ed980/http/", "826ebd22/http/", "72312fcd/http/", "0a97c88f/http/")) {
+            for (String directory : List.of(
+                    "http/",
+                    "8b6ed980/http/",
+                    "826ebd22/http/",
+                    "72312fcd/http/",
+                    "0a97c88f/http/",
+                    "cb43af44/http/")) {
                 Path file = Released.file(directory + fixture.getValue() + ".json");
                 fields.addAll(fields(fixture.getKey(), JSON.readTree(file.toFile())));
             }
@@ -86,7 +91,8 @@ class HttpOutputVertxTest {
         Set<Set<String>> series = series(Files.readString(Released.file("series.txt"))
                 + Files.readString(Released.file("826ebd22/series.txt"))
                 + Files.readString(Released.file("72312fcd/series.txt"))
-                + Files.readString(Released.file("0a97c88f/series.txt")));
+                + Files.readString(Released.file("0a97c88f/series.txt"))
+                + Files.readString(Released.file("cb43af44/series.txt")));
 
         Eventually.passes("every released field and series is seen", Waiting.LIMIT, () -> {
             for (String path : FIXTURES.keySet()) {

@@ -33,7 +33,8 @@ class JavaApiTest {
                 "api-8b6ed980.jar",
                 "api-826ebd22.jar",
                 "api-72312fcd.jar",
-                "api-0a97c88f.jar"
+                "api-0a97c88f.jar",
+                "api-cb43af44.jar"
             })
     void keepsEveryReleasedClassAndMember(String release) throws Exception {
         Options options = Options.newDefault();

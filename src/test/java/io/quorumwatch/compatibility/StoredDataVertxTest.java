@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the files of the release. {@code ReleasedCursorsTest} covers its log cursors. */
@@ -48,13 +49,17 @@ class StoredDataVertxTest {
                 .containsExactly("acme.mainnet", "kv");
     }
 
-    @Test
-    void restoresAndExtendsTheJournal(Vertx vertx) throws Exception {
-        Files.copy(Released.file("journal/journal-00000001.jsonl"), directory.resolve("journal-00000001.jsonl"));
+    @ParameterizedTest
+    @CsvSource({
+        "journal, 2026-12-25T09:24:10Z, committee-20261225T092336.419Z, store-20261225T092338.154Z",
+        "cb43af44/journal, 2026-12-29T23:15:00Z, lab-20261229T231336.148Z, kv-20261229T231406.858Z"
+    })
+    void restoresAndExtendsTheJournal(
+            String fixture, Instant now, String firstIncident, String secondIncident, Vertx vertx) throws Exception {
+        Files.copy(Released.file(fixture + "/journal-00000001.jsonl"), directory.resolve("journal-00000001.jsonl"));
         long records = JournalVerifier.verify(directory).records();
         Failures failures = new Failures(new CopyOnWriteArrayList<>());
-        Journal journal =
-                new Journal(directory, "released", failures, new FixedClock(Instant.parse("2026-12-25T09:24:10Z"), 0));
+        Journal journal = new Journal(directory, "released", failures, new FixedClock(now, 0));
 
         String deployment = Waiting.await(vertx.deployVerticle(journal));
         List<ClusterMemory> restored = List.copyOf(journal.remembered().clusters());
@@ -63,7 +68,7 @@ class StoredDataVertxTest {
         assertThat(restored)
                 .extracting(ClusterMemory::open)
                 .extracting(Incident::id)
-                .containsExactlyInAnyOrder("committee-20261225T092336.419Z", "store-20261225T092338.154Z");
+                .containsExactlyInAnyOrder(firstIncident, secondIncident);
         assertThat(restored)
                 .flatExtracting(ClusterMemory::standing)
                 .extracting(Verdict::condition)

@@ -16,7 +16,7 @@ class ReleasedChecksTest {
 
     /** The file has one check per fault, with the fault's name as its error text. */
     @ParameterizedTest
-    @CsvSource({"72312fcd, 12", "0a97c88f, 13"})
+    @CsvSource({"72312fcd, 12", "0a97c88f, 13", "cb43af44, 15"})
     void readsEveryFaultOfTheRelease(String release, int faults) throws IOException {
         List<ClientCheck> checks = new ArrayList<>();
         for (String line : Files.readAllLines(Path.of("src/test/resources/released", release, "checks.jsonl"))) {
