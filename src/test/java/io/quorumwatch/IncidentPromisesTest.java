@@ -2,6 +2,7 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
@@ -17,7 +18,10 @@ import io.quorumwatch.lab.MessageScore;
 import io.quorumwatch.notify.MessagePromises;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.etcd.DataLossPromiseTest;
+import io.quorumwatch.replay.AdviceChange;
 import io.quorumwatch.replay.ApprovalPromise;
+import io.quorumwatch.replay.CheckedReplays;
+import io.quorumwatch.replay.HealthChange;
 import io.quorumwatch.replay.PinnedResults;
 import io.quorumwatch.replay.ReadinessPromise;
 import io.quorumwatch.replay.RecordingFiles;
@@ -42,6 +46,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -69,6 +74,8 @@ class IncidentPromisesTest {
 
     private static final CauseScore CAUSES = new CauseScore();
 
+    private static CheckedReplays replays;
+
     private final Map<String, Instant> notReadySince = new HashMap<>();
     private final Map<String, ClusterLedger> clusters = new HashMap<>();
 
@@ -90,6 +97,12 @@ class IncidentPromisesTest {
         }
     }
 
+    @BeforeAll
+    static void shareReplays() throws IOException {
+        replays = new CheckedReplays(recordings(), recording -> new IncidentPromisesTest().play(recording));
+        Replayed.reuse(replays);
+    }
+
     @AfterAll
     static void oneFaultGetsFewMessagesAndTheRightCause() {
         if (System.getProperty("recordings") == null && System.getenv("RECORDINGS") == null) {
@@ -100,11 +113,19 @@ class IncidentPromisesTest {
 
     @ParameterizedTest
     @MethodSource("recordings")
-    void outagesPageUntilTheyEnd(Path recording) throws IOException {
+    void outagesPageUntilTheyEnd(Path recording) throws Throwable {
+        replays.verify(recording);
+    }
+
+    private Replayed play(Path recording) throws IOException {
         Path own = recording.resolve(RecordingFiles.CONFIG);
         AgentConfig config =
                 TestClusters.loadAll(Files.exists(own) ? own : recording.resolveSibling(RecordingFiles.CONFIG));
         Replay replay = new Replay(config.clusters(), PROFILES, Replay.Sight.ALL);
+        replay.declare(config.maintenance());
+        List<BusMessage> published = new ArrayList<>();
+        List<HealthChange> healthChanges = new ArrayList<>();
+        List<AdviceChange> adviceChanges = new ArrayList<>();
         Set<String> scraped = new HashSet<>();
         PinnedResults pinned = new PinnedResults();
         ServicePromises promises = new ServicePromises(recording);
@@ -113,6 +134,7 @@ class IncidentPromisesTest {
                 .map(cluster -> PROFILES.profile(cluster).plan(cluster))
                 .toList());
         replay.showHealth(change -> {
+            healthChanges.add(change);
             messages.add(change);
             promises.add(change);
             pinned.add(change);
@@ -122,7 +144,10 @@ class IncidentPromisesTest {
                 notReadySince.putIfAbsent(change.watched(), change.at());
             }
         });
-        replay.showAdvice(pinned::add);
+        replay.showAdvice(change -> {
+            adviceChanges.add(change);
+            pinned.add(change);
+        });
         replay.showMessages(pinned::add);
         replay.showReadings(reading -> {
             checkRestarts();
@@ -152,6 +177,7 @@ class IncidentPromisesTest {
         List<Incident> incidents = new ArrayList<>();
         Set<String> fired = new HashSet<>();
         replay.play(recording, message -> {
+            published.add(message);
             pinned.add(message);
             if (message instanceof Verdict verdict && verdict.firing()) {
                 fired.add(verdict.condition());
@@ -176,6 +202,7 @@ class IncidentPromisesTest {
         CAUSES.add(recording, incidents);
         pinned.verify(recording);
         SCORE.add(recording, messages.verify());
+        return Replayed.of(published, healthChanges, adviceChanges);
     }
 
     private void checkRestarts() {

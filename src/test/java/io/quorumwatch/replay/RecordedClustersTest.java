@@ -23,9 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -39,8 +37,6 @@ class RecordedClustersTest {
 
     private static final Path RECORDINGS = Path.of("src/test/resources/recordings");
     private static final Profiles PROFILES = Profiles.load();
-
-    private static final Map<String, List<BusMessage>> PLAYED = new ConcurrentHashMap<>();
 
     private static final Set<String> ONLY_LOGGED =
             Set.of("attestation-refused", "participants-zero", "participants-low", "escalation");
@@ -77,16 +73,15 @@ class RecordedClustersTest {
                 new ProfileVocabulary(PROFILES, Condition.keys(), Limit.ranges()));
     }
 
-    /** What was said of a recording; played once for all tests that see the same of it. */
+    /** The verdicts and incidents of a recording. Other tests share the replays with the two usual sights. */
     private static List<BusMessage> replay(Path recording, Replay.Sight sight)
             throws IOException, InvalidConfigException {
-        String key = recording + " " + sight;
-        List<BusMessage> known = PLAYED.get(key);
-        if (known == null) {
-            known = List.copyOf(play(recording, sight));
-            PLAYED.put(key, known);
+        if (sight.onlyDocumented() || sight.hidden() != null) {
+            return play(recording, sight);
         }
-        return known;
+        Replayed shared = sight.logs() ? Replayed.of(recording) : Replayed.withoutLogs(recording);
+        return Stream.<BusMessage>concat(shared.verdicts().stream(), shared.incidents().stream())
+                .toList();
     }
 
     private static List<BusMessage> play(Path recording, Replay.Sight sight)

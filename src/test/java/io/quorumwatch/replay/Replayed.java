@@ -41,6 +41,8 @@ public record Replayed(
 
     private static final Path RESOURCES = Path.of("src/test/resources");
     private static final Map<Path, Replayed> REPLAYED = new ConcurrentHashMap<>();
+    private static final Map<Path, Replayed> WITHOUT_LOGS = new ConcurrentHashMap<>();
+    private static volatile CheckedReplays checked = new CheckedReplays(List.of(), Replayed::play);
 
     /** Replays a directory below {@code src/test/resources}, such as {@code findings/etcd/defrag}. */
     public static Replayed of(String resource) {
@@ -49,7 +51,30 @@ public record Replayed(
 
     /** A committed recording is replayed once for all tests of a process. */
     public static Replayed of(Path directory) {
-        return directory.startsWith(RESOURCES) ? REPLAYED.computeIfAbsent(directory, Replayed::play) : play(directory);
+        return directory.startsWith(RESOURCES)
+                ? REPLAYED.computeIfAbsent(directory, Replayed::checkOrPlay)
+                : play(directory);
+    }
+
+    private static Replayed checkOrPlay(Path directory) {
+        return checked.result(directory).orElseGet(() -> play(directory));
+    }
+
+    /** From now on, {@link #of(Path)} takes its results from these replays, which have to run anyway. */
+    public static void reuse(CheckedReplays replays) {
+        checked = replays;
+    }
+
+    /** Replays a committed recording without its logs, once for all tests of a process. */
+    static Replayed withoutLogs(Path directory) {
+        return WITHOUT_LOGS.computeIfAbsent(
+                directory,
+                key -> of(
+                        key,
+                        new Replay(
+                                TestClusters.load(key.resolve(RecordingFiles.CONFIG)),
+                                Profiles.load(),
+                                Replay.Sight.PAGES)));
     }
 
     private static Replayed play(Path directory) {
@@ -78,6 +103,10 @@ public record Replayed(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        return of(messages, health, advice);
+    }
+
+    public static Replayed of(List<BusMessage> messages, List<HealthChange> health, List<AdviceChange> advice) {
         return new Replayed(
                 health.get(0).at(),
                 only(messages, Verdict.class),

@@ -50,7 +50,7 @@ class RestartedAgentTest {
     @MethodSource("recordings")
     void anIncidentThatIsOpenGoesOnAndNoOtherBeginsBesideIt(String name) throws Exception {
         Recording recording = Recording.of(name);
-        List<Incident> whole = play(recording, Instant.MAX);
+        List<Incident> whole = Replayed.withoutLogs(recording.directory()).incidents();
         for (Incident opened : whole) {
             Instant restart = opened.at().plusSeconds(4);
             Instant later = restart.plus(SHOWS);
