@@ -50,12 +50,17 @@ public final class JavaLint {
                 .collect(Collectors.toSet());
     }
 
-    /** Takes a directory for the class files, then the project's directory. */
+    /** Takes a directory for the class files, the project's directory, and optionally the only files or directories in it to check. */
     public static void main(String[] arguments) throws IOException {
         Path project = Path.of(arguments[1]).toRealPath();
+        List<Path> selected = new ArrayList<>();
+        for (int i = 2; i < arguments.length; i++) {
+            selected.add(project.resolve(arguments[i]).toRealPath());
+        }
         Map<Boolean, List<Path>> inMain;
         try (Stream<Path> files = Files.walk(project.resolve("src"))) {
             inMain = files.filter(file -> file.toString().endsWith(".java"))
+                    .filter(file -> selected.isEmpty() || selected.stream().anyMatch(file::startsWith))
                     .collect(Collectors.partitioningBy(file -> file.startsWith(project.resolve("src/main"))));
         }
         JavaLint lint = new JavaLint(arguments[0], project);

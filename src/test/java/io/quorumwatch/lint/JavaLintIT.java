@@ -8,6 +8,7 @@ import io.quorumwatch.testing.process.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -63,16 +64,25 @@ class JavaLintIT {
                 .doesNotContain("Sample.java:3");
     }
 
-    private String failures() throws IOException {
+    @Test
+    void checksOnlyTheNamedFiles() throws IOException {
+        write("src/main/Other.java", "not Java");
+        write("src/test/Named.java", "not Java");
+
+        assertThat(failures("src/test/Named.java")).contains("Named.java:1").doesNotContain("Other.java");
+    }
+
+    private String failures(String... selected) throws IOException {
         write("src/lint/exclusions.txt", EXCLUDED);
-        List<String> command = List.of(
+        List<String> command = new ArrayList<>(List.of(
                 Programs.java().toString(),
                 "@src/lint/java.options",
                 "-cp",
                 System.getProperty("java.class.path"),
                 JavaLint.class.getName(),
                 project.toString(),
-                project.toString());
+                project.toString()));
+        command.addAll(List.of(selected));
 
         try (ChildProcess lint = ChildProcess.start("lint", Path.of("."), Map.of(), command)) {
             assertThat(lint.awaitEnd(Waiting.LIMIT.multipliedBy(3))).isEqualTo(1);
