@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -269,5 +270,25 @@ class RegisteredWatchersVertxTest {
             assertThatThrownBy(() -> agent.register("kv", options(taken), FINE))
                     .hasMessageContaining("already uses this name");
         }
+    }
+
+    @Test
+    void blockedWatchersDoNotStarveAnother(Vertx vertx) {
+        Semaphore mount = new Semaphore(0);
+        Agent agent = new Agent(host.options("kv"));
+        for (int i = 0; i < 24; i++) {
+            agent.register("kv", options("blocked-" + i), cluster -> {
+                mount.acquire();
+                return Future.succeededFuture(false);
+            });
+        }
+        String deployment = vertx.deployVerticle(agent).await();
+        await(() -> assertThat(mount.getQueueLength()).isEqualTo(24));
+
+        agent.register("kv", options("upload-failed"), HOLDS);
+
+        awaitComponent(agent, "kv/upload-failed", AFFECTED, "upload-failed");
+        vertx.undeploy(deployment).await();
+        await(() -> assertThat(mount.getQueueLength()).isZero());
     }
 }

@@ -6,21 +6,18 @@ import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.WorkerExecutor;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one {@link WatcherLoop} for each registered watcher. Without watchers it has no timer and no thread. */
 public final class WatcherScheduler extends VerticleBase {
-
-    /** The watchers have their own threads, so that those which block cannot stall the journal or the API. */
-    private static final int THREADS = 8;
 
     private final WatcherRegistry registry;
     private final ClusterSnapshots clusters;
@@ -29,7 +26,9 @@ public final class WatcherScheduler extends VerticleBase {
     private final Map<Registration, WatcherLoop> loops = new HashMap<>();
     private final AtomicBoolean updateQueued = new AtomicBoolean();
 
-    private @Nullable WorkerExecutor workers;
+    /** A watcher has at most one call in progress, which bounds the threads. A fixed pool would let blocked watchers starve the others. */
+    private final ExecutorService workers = Executors.newCachedThreadPool(WatcherScheduler::newThread);
+
     private volatile boolean stopped;
 
     public WatcherScheduler(
@@ -55,6 +54,7 @@ public final class WatcherScheduler extends VerticleBase {
     public Future<?> stop() {
         stopped = true;
         loops.values().forEach(WatcherLoop::stop);
+        workers.shutdownNow();
         return Future.succeededFuture();
     }
 
@@ -87,15 +87,13 @@ public final class WatcherScheduler extends VerticleBase {
     }
 
     private Executor executor(@Nullable Context verticle) {
-        if (verticle != null) {
-            return task -> verticle.runOnContext(now -> task.run());
-        }
-        if (workers == null) {
-            workers = vertx.createSharedWorkerExecutor("quorumwatch-watcher", THREADS);
-        }
-        WorkerExecutor pool = workers;
-        return task -> {
-            var unused = pool.executeBlocking(Executors.callable(task), false);
-        };
+        return verticle == null ? workers : task -> verticle.runOnContext(now -> task.run());
+    }
+
+    /** A thread that hangs on a mount cannot be interrupted, and must not keep the JVM running. */
+    private static Thread newThread(Runnable task) {
+        Thread thread = new Thread(task, "quorumwatch-watcher");
+        thread.setDaemon(true);
+        return thread;
     }
 }
