@@ -34,7 +34,7 @@ http:
   # Base URL of the links in notifications. Default: the listen address.
   # e.g. external-url: https://quorumwatch.example.org
 
-  # Bearer token that enables "quorumwatch maintenance add" and "end". Without it, the API is read-only.
+  # Bearer token for maintenance windows, restart reservations and backup reports. Without it, the API is read-only.
   # e.g. write-token-file: write.token
 
 # Shares the clusters with other agents. Off loopback, add tls: {ca-file, cert-file, key-file}. Requires a restart.
@@ -168,8 +168,8 @@ clusters:
     profile: etcd
     # Interval of the read-only API probes (health, alarms, membership), or off.
     #probe-every: 10s
-    # Warns when the newest backup is missing, empty or too old. Without files, the backup job reports each success over HTTP.
-    # e.g. backup: {max-age: 26h, files: /var/backups/etcd/*.db}
+    # Warns when the newest backup is missing, too small or too old. Without files, the backup job reports each success over HTTP.
+    # e.g. backup: {max-age: 26h, files: /var/backups/etcd/*.db, min-size: 1MB, severity: warning}
     members:
       - {name: m0, metrics: "http://127.0.0.1:2379"}
       - {name: m1, metrics: "http://127.0.0.1:22379"}

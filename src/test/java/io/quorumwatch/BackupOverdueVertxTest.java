@@ -67,14 +67,16 @@ class BackupOverdueVertxTest {
     }
 
     @Test
-    void aMissingFileWarnsUntilAReloadRemovesTheSetting(Vertx vertx) throws Exception {
+    void aMissingFilePagesUntilAReloadRemovesTheSetting(Vertx vertx) throws Exception {
         String pattern = directory.resolve("*.db").toString();
-        AgentOptions options = new AgentOptions(settings("a", JsonObject.of("max-age", "5s", "files", pattern)));
+        AgentOptions options =
+                new AgentOptions(settings("a", JsonObject.of("max-age", "5s", "files", pattern, "severity", "page")));
         Agent agent = new Agent(options);
         var unused = vertx.deployVerticle(agent).await();
 
         host.awaitMessage(
-                "kv is serving, but its latest backup is missing, empty or older than 5s.",
+                "Firing (page)",
+                "kv is serving, but its latest backup is missing, too small or older than 5s.",
                 "Check the backup job of kv (no file matches ");
         assertThat(host.messages()).noneMatch(message -> message.contains("restart"));
         assertThat(host.post(agent, ROUTE, TOKEN, "").statusCode()).isEqualTo(404);
@@ -101,6 +103,8 @@ class BackupOverdueVertxTest {
         var unused = vertx.deployVerticle(second).await();
 
         assertThat(awaitComponent(second, "kv/backup", READY, null).details()).containsKey("last_backup_at");
+        await(() ->
+                assertThat(host.get(second, "/metrics")).contains("quorumwatch_backup_age_seconds{watched=\"kv\"}"));
     }
 
     @Test

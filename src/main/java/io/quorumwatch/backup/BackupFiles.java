@@ -1,85 +1,95 @@
 package io.quorumwatch.backup;
 
+import io.quorumwatch.backup.FileSearch.Match;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.custom.Watcher;
 import io.quorumwatch.custom.WatcherContext;
 import io.vertx.core.Future;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds unless the newest matching file is recent and has content. Blocks.
+ * Holds if there is no recent backup of a plausible size, or if the latest attempt has left a smaller file. Blocks.
  *
- * @param pattern an absolute path with a glob in its last part
+ * @param pattern an absolute path whose parts may be globs
+ * @param minBytes null for the default, which rejects only a file without content
  */
-record BackupFiles(Path pattern, Duration maxAge) implements Watcher {
+record BackupFiles(Path pattern, Duration maxAge, @Nullable Long minBytes) implements Watcher {
 
-    private record Backup(Path file, Instant modified, long bytes) {}
+    /** A small file that has changed within this time may still be being written. */
+    private static final Duration WRITING = Duration.ofMinutes(30);
+
+    private static final Pattern COMPRESSED = Pattern.compile("(?is).*\\.(t?gz|t?bz2|t?xz|zstd?|lz4|zip|7z)");
+
+    /** Compressing nothing still gives a header, which can include a file name. */
+    private static final long MIN_COMPRESSED_BYTES = 128;
+
+    /** The newest file of all, and the newest that is large enough. */
+    private static final class Newest {
+        @Nullable
+        Match attempt;
+
+        @Nullable
+        Match backup;
+    }
 
     @Override
     public Future<@Nullable Boolean> holds(WatcherContext cluster) throws IOException {
-        String problem;
-        try {
-            problem = problem(newest(cluster.now()), cluster);
-        } catch (NoSuchFileException | NotDirectoryException missing) {
-            problem = "there is no directory " + pattern.getParent();
-        } catch (AccessDeniedException denied) {
-            problem = "the agent may not read " + denied.getFile();
-        }
-        return BackupWatchers.answer(problem, cluster);
+        Newest newest = new Newest();
+        FileSearch search = new FileSearch(pattern, match -> {
+            if (BackupWatchers.isPlausible(match.modified(), cluster.now())) {
+                newest.attempt = later(newest.attempt, match);
+                if (match.bytes() >= requiredBytes(match)) {
+                    newest.backup = later(newest.backup, match);
+                }
+            }
+        });
+        search.run();
+        return BackupWatchers.answer(
+                newest.attempt == null ? search.whyEmpty() : problem(newest.attempt, newest.backup, cluster), cluster);
     }
 
-    private @Nullable String problem(@Nullable Backup newest, WatcherContext cluster) {
-        if (newest == null) {
-            return "no file matches " + pattern;
+    private @Nullable String problem(Match attempt, @Nullable Match backup, WatcherContext cluster) {
+        Match shown = backup == null ? attempt : backup;
+        cluster.addEvidence("file", shown.file());
+        cluster.addEvidence("bytes", shown.bytes());
+        if (backup == null) {
+            return tooSmall(attempt);
         }
-        Instant modified = newest.modified().truncatedTo(ChronoUnit.SECONDS);
-        cluster.addEvidence("file", newest.file());
-        cluster.addEvidence("bytes", newest.bytes());
-        if (newest.bytes() == 0) {
-            return "the newest file, " + newest.file() + ", is empty";
+        Instant modified = backup.modified().truncatedTo(ChronoUnit.SECONDS);
+        cluster.addEvidence(Figures.LAST_BACKUP_AT, modified);
+        if (attempt.modified().isAfter(backup.modified()) && isOlder(attempt, WRITING, cluster.now())) {
+            return tooSmall(attempt);
         }
-        cluster.addEvidence(BackupWatchers.LAST_BACKUP, modified);
-        return newest.modified().plus(maxAge).isBefore(cluster.now())
-                ? "the newest file, " + newest.file() + ", is from " + modified
+        return isOlder(backup, maxAge, cluster.now())
+                ? "the newest backup, " + backup.file() + ", is from " + modified
                 : null;
     }
 
-    private @Nullable Backup newest(Instant now) throws IOException {
-        Backup newest = null;
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(
-                Objects.requireNonNull(pattern.getParent()),
-                pattern.getFileName().toString())) {
-            for (Path file : files) {
-                Backup backup = read(file);
-                if (backup != null
-                        && BackupWatchers.isPlausible(backup.modified(), now)
-                        && (newest == null || backup.modified().isAfter(newest.modified()))) {
-                    newest = backup;
-                }
-            }
-        }
-        return newest;
+    private String tooSmall(Match attempt) {
+        return "the newest file, " + attempt.file() + ", "
+                + (attempt.bytes() == 0
+                        ? "is empty"
+                        : "has only " + attempt.bytes() + " of at least " + requiredBytes(attempt) + " bytes");
     }
 
-    private static @Nullable Backup read(Path file) throws IOException {
-        try {
-            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            return attributes.isRegularFile()
-                    ? new Backup(file, attributes.lastModifiedTime().toInstant(), attributes.size())
-                    : null;
-        } catch (NoSuchFileException rotatedAway) {
-            return null;
+    private long requiredBytes(Match match) {
+        if (minBytes != null) {
+            return minBytes;
         }
+        return COMPRESSED.matcher(match.file().toString()).matches() ? MIN_COMPRESSED_BYTES : 1;
+    }
+
+    private static boolean isOlder(Match match, Duration age, Instant now) {
+        return match.modified().plus(age).isBefore(now);
+    }
+
+    private static Match later(@Nullable Match known, Match other) {
+        return known == null || other.modified().isAfter(known.modified()) ? other : known;
     }
 }

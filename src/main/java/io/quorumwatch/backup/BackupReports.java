@@ -3,6 +3,7 @@ package io.quorumwatch.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.custom.WatcherContext;
 import io.quorumwatch.disk.FormatVersion;
 import io.quorumwatch.time.Instants;
@@ -71,7 +72,7 @@ final class BackupReports {
             clusters.put(cluster.name(), entry);
         }
         Instant at = entry.at().truncatedTo(ChronoUnit.SECONDS);
-        cluster.addEvidence(entry.reported() ? BackupWatchers.LAST_BACKUP : "expected_since", at);
+        cluster.addEvidence(entry.reported() ? Figures.LAST_BACKUP_AT : "expected_since", at);
         if (!entry.at().plus(maxAge).isBefore(cluster.now())) {
             return null;
         }

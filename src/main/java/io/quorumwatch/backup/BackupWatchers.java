@@ -1,5 +1,6 @@
 package io.quorumwatch.backup;
 
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
@@ -16,18 +17,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps {@code backup-overdue} registered for each cluster that has the setting {@code backup}. Not thread-safe. */
 public final class BackupWatchers {
 
-    static final String LAST_BACKUP = "last_backup_at";
-
     /** How far the clock of a file server or of another agent may be ahead. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
-    /** Long enough for a job to write its first bytes, and for a report to reach the other agents. */
+    /** Long enough for a report to reach the other agents. */
     private static final Duration PENDING = Duration.ofMinutes(1);
 
     private final WatcherRegistry registry;
@@ -80,7 +80,7 @@ public final class BackupWatchers {
 
     private Watcher watcher(Backup backup) {
         return backup.files() != null
-                ? new BackupFiles(backup.files(), backup.maxAge())
+                ? new BackupFiles(backup.files(), backup.maxAge(), backup.minBytes())
                 : cluster -> answer(tracker.reports().problem(cluster, backup.maxAge()), cluster);
     }
 
@@ -90,10 +90,11 @@ public final class BackupWatchers {
         Duration pending = tenth.compareTo(PENDING) < 0 ? tenth : PENDING;
         WatcherOptions options = new WatcherOptions(Backup.CONDITION)
                 .setConcern("backup")
+                .setSeverity(Severity.valueOf(backup.severity().toUpperCase(Locale.ROOT)))
                 .setPendingPeriod(pending)
                 .setInterval(pending.dividedBy(2));
         return backup.files() != null
-                ? options.setSummary("its latest backup is missing, empty or older than " + maxAge)
+                ? options.setSummary("its latest backup is missing, too small or older than " + maxAge)
                         .setStep("Check the backup job of {cluster} ({detail.problem}), then run it.")
                 : options.setSummary("no backup has been reported for " + maxAge)
                         .setStep("Check the backup job of {cluster} ({detail.problem}), then run it. After each"

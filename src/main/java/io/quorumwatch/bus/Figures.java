@@ -11,6 +11,9 @@ public final class Figures {
     /** {@code leader-multiple}: the members that lead, a list of names; empty when none does. */
     public static final String LEADERS = "leaders";
 
+    /** The time of the latest good backup, in ISO 8601. */
+    public static final String LAST_BACKUP_AT = "last_backup_at";
+
     /** {@code leader-multiple}: how many members the committee has, a whole number. */
     public static final String COMMITTEE_SIZE = "committee_size";
 

@@ -5,14 +5,18 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a cluster's {@code backup}. */
 final class BackupReader {
 
     private static final Duration SHORTEST_AGE = Duration.ofSeconds(2);
-    private static final String PATTERN = "a file pattern with wildcards only in its last part, such as /backup/*.db";
+    private static final String PATTERN =
+            "a file pattern such as /backup/*.db, or /backup/*/kv.db with one * for each level of folders";
 
     private BackupReader() {}
 
@@ -30,8 +34,17 @@ final class BackupReader {
         Duration maxAge = age == null ? null : age.duration(SHORTEST_AGE);
         Setting pattern = keys.find("files");
         Path path = pattern == null ? null : pattern(pattern, files);
+        Setting size = keys.find("min-size");
+        Long minBytes = size == null ? null : SizeSetting.bytes(size);
+        if (size != null && pattern == null) {
+            size.refuseKey("applies only to backup files", "files beside it", null);
+        }
+        Setting level = keys.find("severity");
+        String severity = level == null ? null : level.oneOf(List.of("warning", "page", "critical"));
         keys.close();
-        return maxAge == null ? null : new Backup(maxAge, path);
+        return maxAge == null
+                ? null
+                : new Backup(maxAge, path, minBytes, Objects.requireNonNullElse(severity, Backup.DEFAULT_SEVERITY));
     }
 
     private static @Nullable Path pattern(Setting setting, FilePaths files) {
@@ -41,11 +54,13 @@ final class BackupReader {
         }
         String written = setting.characters();
         if (path.getFileName() == null || written.endsWith("/") || Files.isDirectory(path)) {
-            setting.refuse("a directory", PATTERN, written.replaceFirst("/*$", "/*"));
+            setting.refuse("a directory", PATTERN, written.replaceFirst("/*$", "/*.db"));
             return null;
         }
         String directory = written.substring(0, written.lastIndexOf('/') + 1);
-        if (directory.contains("*") || !isGlob(path.getFileName().toString())) {
+        if (directory.contains("**")
+                || !Stream.of(directory.split("/", -1)).allMatch(BackupReader::isGlob)
+                || !isGlob(path.getFileName().toString())) {
             setting.refuse(PATTERN);
             return null;
         }

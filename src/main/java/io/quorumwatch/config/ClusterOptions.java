@@ -35,12 +35,22 @@ public record ClusterOptions(
     /**
      * The settings of {@code backup}.
      *
-     * @param files an absolute path with a glob in its last part; null if the backup job reports over HTTP instead
+     * @param files an absolute path whose parts may be globs; null if the backup job reports over HTTP instead
+     * @param minBytes the size below which a file is a failed backup; null for the default, which depends on the file's type
+     * @param severity {@code warning}, {@code page} or {@code critical}
      */
-    public record Backup(Duration maxAge, @Nullable Path files) {
+    public record Backup(
+            Duration maxAge, @Nullable Path files, @Nullable Long minBytes, String severity) {
+
+        public static final String DEFAULT_SEVERITY = "warning";
 
         /** The condition that these settings turn on. */
         public static final String CONDITION = "backup-overdue";
+
+        /** Creates settings with the default size and severity. */
+        public Backup(Duration maxAge, @Nullable Path files) {
+            this(maxAge, files, null, DEFAULT_SEVERITY);
+        }
     }
 
     /** The settings of {@code write-check}. Its credentials and its TLS settings, where it has them, replace those of the member. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.ClusterOptions.Backup;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +32,10 @@ final class ThresholdsReader {
             if (override != null) {
                 overrides.put(key, override);
             }
+        }
+        Setting backup = section.keys().contains(Backup.CONDITION) ? section.find(Backup.CONDITION) : null;
+        if (backup != null && !keys.conditions().contains(Backup.CONDITION)) {
+            backup.refuseKey("not a threshold", "max-age or severity under the cluster's backup", null);
         }
         section.close();
         return overrides;

@@ -114,6 +114,13 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
                                 ? null
                                 : "backup " + options.backup().maxAge() + " "
                                         + (options.backup().files() == null),
+                        options.backup() == null || options.backup().minBytes() == null
+                                ? null
+                                : "backup.min-size " + options.backup().minBytes(),
+                        options.backup() == null
+                                        || options.backup().severity().equals(ClusterOptions.Backup.DEFAULT_SEVERITY)
+                                ? null
+                                : "backup.severity " + options.backup().severity(),
                         options.reconnectEvery().equals(ClusterOptions.DEFAULTS.reconnectEvery())
                                 ? null
                                 : "reconnect-every " + options.reconnectEvery(),

@@ -12,8 +12,10 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.config.ClusterOptions.Backup;
 import io.quorumwatch.health.MemberState;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +68,7 @@ final class ClusterFamilies {
         FAMILIES.put(MetricNames.ROUND_PARTICIPANTS, figure(Condition.ROUND_STALL.key(), Figures.PARTICIPANTS));
         FAMILIES.put(MetricNames.ATTESTATION_EXPIRY, signal(Signal.ATTESTATION_EXPIRY));
         FAMILIES.put(MetricNames.CERTIFICATE_EXPIRY, ClusterFamilies::certificateExpiry);
+        FAMILIES.put(MetricNames.BACKUP_AGE, ClusterFamilies::backupAge);
         FAMILIES.put(MetricNames.CHAIN_HEAD_AGE, signal(Signal.HEAD_AGE));
         FAMILIES.put(MetricNames.MESSAGES_OPEN, signal(Signal.MESSAGES_OPEN));
         FAMILIES.put(MetricNames.MESSAGES_INVALID, signal(Signal.MESSAGES_INVALID));
@@ -198,6 +201,17 @@ final class ClusterFamilies {
         Instant last = cluster.rounds().lastAt();
         if (last != null && cluster.verdict(Condition.ROUND_STALL.key(), null, now) != null) {
             samples.add(Math.max(0, seconds(last, now)), cluster.name());
+        }
+    }
+
+    private static void backupAge(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        Verdict verdict = cluster.verdict(Backup.CONDITION, null, now);
+        if (verdict != null && verdict.evidence().get(Figures.LAST_BACKUP_AT) instanceof String time) {
+            try {
+                samples.add(Math.max(0, seconds(Instant.parse(time), now)), cluster.name());
+            } catch (DateTimeParseException ignored) {
+                // An application's own watcher can have the same name and other evidence.
+            }
         }
     }
 

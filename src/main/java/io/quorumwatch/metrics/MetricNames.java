@@ -139,6 +139,8 @@ public enum MetricNames {
             "Expiry time of the TLS certificate last presented by the member, in seconds since the Unix epoch.",
             "watched",
             "member"),
+    BACKUP_AGE(
+            Type.GAUGE, "backup_age_seconds", "Age of the latest good backup. Absent while none is known.", "watched"),
     CHAIN_HEAD_AGE(
             Type.GAUGE,
             "chain_head_age_seconds",

@@ -125,7 +125,9 @@ backup:
   required: [max-age]
   keys:
     max-age: {is: duration, description: "The age from which the latest backup is overdue, such as 26h."}
-    files: {is: text, description: "The backup files, such as /backup/*.db. Without it, the backup job reports over HTTP."}
+    files: {is: text, description: "The backup files, such as /backup/*.db or /backup/*/kv.db. Without it, the backup job reports over HTTP."}
+    min-size: {is: text, description: "A smaller file is a failed backup, such as 5MB. Default: 1B, and 128B for a compressed file."}
+    severity: {one-of: [warning, page, critical], description: "The severity of backup-overdue. Default: warning."}
 
 write-check:
   type: [object, boolean, string]

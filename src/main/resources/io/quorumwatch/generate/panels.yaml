@@ -316,6 +316,14 @@ cluster:
     queries:
       - expr: min by (member) (quorumwatch_member_certificate_expiry_timestamp_seconds{watched=~'$watched'}) - time()
         legend: "{{member}}"
+  - title: Age of the latest backup
+    concern: WATCHER
+    style: lines
+    unit: s
+    empty: No backup known
+    queries:
+      - expr: min by (watched) (quorumwatch_backup_age_seconds{watched=~'$watched'})
+        legend: "{{watched}}"
   - title: Oldest signals
     concern: WATCHER
     style: lines

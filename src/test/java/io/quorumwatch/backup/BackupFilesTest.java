@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupFilesTest {
 
@@ -18,7 +20,10 @@ class BackupFilesTest {
     @TempDir
     private Path directory;
 
+    private Long minBytes;
+
     private void write(String name, String content, int hoursAgo) throws IOException {
+        Files.createDirectories(directory.resolve(name).getParent());
         Files.setLastModifiedTime(
                 Files.writeString(directory.resolve(name), content),
                 FileTime.from(NOW.minus(Duration.ofHours(hoursAgo))));
@@ -26,7 +31,7 @@ class BackupFilesTest {
 
     private String problem(String pattern) throws IOException {
         FakeContext context = new FakeContext(NOW);
-        Boolean holds = new BackupFiles(directory.resolve(pattern), Duration.ofHours(26))
+        Boolean holds = new BackupFiles(directory.resolve(pattern), Duration.ofHours(26), minBytes)
                 .holds(context)
                 .result();
         String problem = (String) context.evidence().get("problem");
@@ -59,5 +64,59 @@ class BackupFilesTest {
 
         assertThat(problem("*.db")).startsWith("no file matches");
         assertThat(problem("unmounted/*.db")).startsWith("there is no directory");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "b.db.part",
+                ".lock",
+                "backup.LOCK",
+                ".b.db.Xy12ab",
+                "b.tmp",
+                "backup.log",
+                "b.db.sha256",
+                "SHA256SUMS"
+            })
+    void aByProductCountsOnlyIfThePatternNamesIt(String name) throws IOException {
+        write("a.db", "data", 50);
+        write(name, "data", 1);
+
+        assertThat(problem("*")).contains("a.db, is from");
+        assertThat(problem(name)).isNull();
+    }
+
+    @Test
+    void aSmallFileIsAFailedBackup() throws IOException {
+        write("a.gz", "x".repeat(20), 1);
+        write("a.db", "x".repeat(999), 1);
+        assertThat(problem("*.gz")).endsWith("has only 20 of at least 128 bytes");
+
+        minBytes = 1000L;
+        assertThat(problem("*.db")).endsWith("has only 999 of at least 1000 bytes");
+        minBytes = 999L;
+        assertThat(problem("*.db")).isNull();
+    }
+
+    @Test
+    void aFileThatIsBeingWrittenNeitherWarnsNorHidesAnOldBackup() throws IOException {
+        write("a.db", "data", 24);
+        write("b.db", "", 0);
+        assertThat(problem("*.db")).isNull();
+
+        write("a.db", "data", 27);
+        assertThat(problem("*.db")).contains("a.db, is from");
+    }
+
+    @Test
+    void searchesDatedFolders() throws IOException {
+        write("[kv]/02/28/kv.db", "data", 50);
+        write("[kv]/03/02.tmp/kv.db", "data", 1);
+        write("[kv]/README", "text", 1);
+        assertThat(problem("[kv]/*/*/kv.db")).contains("28/kv.db, is from");
+        assertThat(problem("[kv]/*/*")).endsWith("/*/*/FILE");
+
+        write("[kv]/03/02/kv.db", "data", 1);
+        assertThat(problem("[kv]/*/*/kv.db")).isNull();
     }
 }

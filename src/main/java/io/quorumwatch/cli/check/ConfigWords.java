@@ -148,7 +148,9 @@ final class ConfigWords {
     }
 
     private static String backup(ClusterOptions.Backup backup) {
-        return (backup.files() == null ? "reported over HTTP" : backup.files()) + ", max-age " + value(backup.maxAge());
+        return (backup.files() == null ? "reported over HTTP" : backup.files()) + ", max-age " + value(backup.maxAge())
+                + (backup.minBytes() == null ? "" : ", min-size " + backup.minBytes() + "B") + ", severity "
+                + backup.severity();
     }
 
     private static Map<String, String> allOptions(ClusterOptions options) {
