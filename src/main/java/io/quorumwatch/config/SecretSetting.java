@@ -65,6 +65,6 @@ final class SecretSetting {
     }
 
     static void refuse(Setting setting, String expected) {
-        setting.refuse("invalid value (not shown because it may be a secret)", expected, null);
+        setting.refuse("invalid value " + Disclosure.HIDDEN, expected, null);
     }
 }

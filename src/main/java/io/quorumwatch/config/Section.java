@@ -151,6 +151,10 @@ final class Section {
     }
 
     private void refuseUnknown(String key, Setting setting, String allowed) {
+        if (key.contains(":") && setting.isNothing()) {
+            setting.refuseKey("unknown key", "a space after the colon", null);
+            return;
+        }
         PrometheusKeys.Equivalent equivalent = PrometheusKeys.find(key, known);
         if (equivalent != null) {
             setting.refuseKey("unsupported Prometheus key", equivalent.advice(), null);
@@ -173,8 +177,12 @@ final class Section {
                 problems.add(keyLine, path, "key is not a string", "string keys", null);
                 continue;
             }
-            Setting setting =
-                    new Setting(tuple.getValueNode(), keyLine, path(scalar.getValue()), problems, environment);
+            Setting setting = new Setting(
+                    tuple.getValueNode(),
+                    keyLine,
+                    path(Disclosure.key(scalar, tuple.getValueNode())),
+                    problems,
+                    environment);
             if (key.getTag().equals(Tag.MERGE)) {
                 merged.add(setting);
                 continue;

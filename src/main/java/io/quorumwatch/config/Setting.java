@@ -246,6 +246,9 @@ final class Setting {
 
     /** Returns text derived from the value for a message, or only the variable names if it may contain a secret. */
     String display(String derived) {
+        if (value.used().isEmpty() && mayBeSecret()) {
+            return Disclosure.HIDDEN;
+        }
         return value.used().isEmpty()
                 ? OneLine.of(derived)
                 : "value from " + OneLine.of(String.join(", ", value.used()));
@@ -263,6 +266,13 @@ final class Setting {
                     "environment variable " + name + " is not set",
                     "a value for it, a default as in ${" + name + ":-VALUE}, or $${ for a literal ${",
                     null);
+        } else if (value.used().isEmpty() && mayBeSecret()) {
+            refuseKey(
+                    found.startsWith("\"")
+                            ? "invalid value " + Disclosure.HIDDEN
+                            : found.replace(OneLine.quoted(characters()), Disclosure.HIDDEN),
+                    allowed,
+                    null);
         } else if (value.used().isEmpty()) {
             refuseKey(found, allowed, nearest);
         } else if (found.startsWith("\"")) {
@@ -277,6 +287,10 @@ final class Setting {
         problems.add(line, path, found, allowed, nearest);
     }
 
+    private boolean mayBeSecret() {
+        return node instanceof ScalarNode scalar && Disclosure.hides(path, scalar);
+    }
+
     private boolean hasPlainTag() {
         return PLAIN_TAGS.contains(node.getTag());
     }
@@ -286,7 +300,7 @@ final class Setting {
             return "empty value";
         }
         if (!hasPlainTag()) {
-            return "unsupported tag " + OneLine.of(node.getTag().getValue());
+            return "unsupported tag (quote a value that starts with !)";
         }
         if (node instanceof ScalarNode scalar) {
             return OneLine.quoted(scalar.getValue());

@@ -117,7 +117,7 @@ public final class WebConfigLoader {
                 // Whatever stands here may be the password itself, so it is not shown.
                 setting.refuse("not a bcrypt hash", "the output of: htpasswd -nB USER", null);
             } else if (name.isEmpty() || name.indexOf(':') >= 0) {
-                setting.refuse("invalid user name " + OneLine.quoted(name), "a user name without a colon", null);
+                setting.refuse("invalid user name", "a user name without a colon", null);
             } else {
                 users.put(name, hash);
             }

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.reader.ReaderException;
 
@@ -47,7 +48,9 @@ final class YamlText {
         } catch (RuntimeException hostile) {
             // SnakeYAML has limits and corner cases that end in other exceptions; a file must never end the agent with
             // a stack trace.
-            problems.add(0, "", OneLine.of(String.valueOf(hostile.getMessage())), "one plain YAML document", null);
+            // Only its own exceptions are known not to quote the file.
+            String problem = hostile instanceof YAMLException ? String.valueOf(hostile.getMessage()) : "invalid YAML";
+            problems.add(0, "", OneLine.of(problem), "one plain YAML document", null);
         }
         return null;
     }
@@ -75,11 +78,11 @@ final class YamlText {
             String place = begun == 0 ? "" : " that starts on line " + begun;
             String hint = isAtVariable(broken.getProblemMark(), text)
                     ? " (inside {} or [], quote a value that contains ${NAME})"
-                    : "";
+                    : problem.contains("undefined alias") ? " (quote a value that starts with *)" : "";
             problems.add(
                     line,
                     "",
-                    "YAML syntax error: " + OneLine.of(problem),
+                    "YAML syntax error: " + OneLine.of(Disclosure.syntaxError(problem)),
                     "well-formed YAML" + hint + context + place + noBreakSpace(text),
                     null);
         }
