@@ -16,6 +16,7 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.health.blindspot.CheckBlindSpots;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;
@@ -172,10 +173,22 @@ public final class InitCommand implements Callable<Integer> {
             List<String> warnings) {
         config.render(clusters, grpcPorts, warnings).lines().forEach(console.out()::println);
         warnings.forEach(this::warn);
+        clusters.keySet().forEach(this::noteUncheckedWrites);
         if (clusters.values().stream()
                 .flatMap(List::stream)
                 .anyMatch(member -> !Urls.secrets(member.detection().url()).isEmpty())) {
             warn("if a URL contains a key, replace it with ${NAME} or use url-file");
+        }
+    }
+
+    /** The configuration has a comment too, but it is usually redirected to a file unread. */
+    private void noteUncheckedWrites(String profile) {
+        String unseen =
+                CheckBlindSpots.withoutWrites(Profiles.load().profile(profile).catalogue());
+        if (unseen != null) {
+            console.err()
+                    .println("quorumwatch: note: writes to " + profile + " are not checked: " + unseen.strip()
+                            + ". To check them, add to the cluster: write-check: " + StarterConfig.writeCheck(profile));
         }
     }
 

@@ -96,7 +96,7 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
     }
 
     /** PostgreSQL does not accept the credentials of the scrapes. */
-    private static String writeCheck(String profile) {
+    static String writeCheck(String profile) {
         boolean needsLogin =
                 Profiles.load().readerFor(ProfileDetector.cluster(profile, List.of())).requests().checks().stream()
                         .anyMatch(check -> check.protocol() == Protocol.POSTGRES);

@@ -73,7 +73,7 @@ class InitSystemsVertxTest {
         for (MockApi member : members) {
             Ended ended = init(member.address(), "--bearer-token-file", token, "--trust-member-list");
 
-            assertThat(ended.err()).isEmpty();
+            assertThat(ended.err().lines()).allMatch(line -> line.contains("add to the cluster: write-check"));
             ClusterConfig cluster = ConfigLoader.parse(
                             ended.out(), directory.resolve("agent.yaml"), TestClusters.VOCABULARY)
                     .clusters()
@@ -132,7 +132,7 @@ class InitSystemsVertxTest {
         Ended ended = init(members.stream().map(MockApi::address).toArray(String[]::new));
 
         assertThat(ended.code()).isZero();
-        assertThat(ended.err()).isEmpty();
+        assertThat(ended.err().lines()).hasSize(1).allMatch(line -> line.contains("add to the cluster: write-check"));
     }
 
     @ParameterizedTest
