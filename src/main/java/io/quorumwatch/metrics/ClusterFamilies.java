@@ -15,7 +15,6 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.ClusterOptions.Backup;
 import io.quorumwatch.health.MemberState;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -206,12 +205,9 @@ final class ClusterFamilies {
 
     private static void backupAge(FamilySamples samples, ClusterMeters cluster, Instant now) {
         Verdict verdict = cluster.verdict(Backup.CONDITION, null, now);
-        if (verdict != null && verdict.evidence().get(Figures.LAST_BACKUP_AT) instanceof String time) {
-            try {
-                samples.add(Math.max(0, seconds(Instant.parse(time), now)), cluster.name());
-            } catch (DateTimeParseException ignored) {
-                // An application's own watcher can have the same name and other evidence.
-            }
+        Instant last = verdict == null ? null : verdict.time(Figures.LAST_BACKUP_AT);
+        if (last != null) {
+            samples.add(Math.max(0, seconds(last, now)), cluster.name());
         }
     }
 
