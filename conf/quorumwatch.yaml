@@ -70,7 +70,7 @@ notify:
   # e.g. severity-labels: {page: critical}
 
   # A dead man's switch: this URL is called only while scraping, evaluation and delivery work.
-  # e.g. heartbeat: {url: "https://switch.example.org/ping/KEY", interval: 1m}
+  # e.g. heartbeat: {url: "https://switch.example.org/ping/KEY", interval: 1m, method: POST}
 
 # Maintenance windows silence notifications. They do not change /health.
 #   clusters, members: what is under maintenance; default: all

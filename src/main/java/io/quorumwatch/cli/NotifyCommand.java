@@ -42,7 +42,8 @@ final class NotifyCommand extends CommandGroup {
 
     @Command(
             name = "test",
-            description = "Send a test notification to every receiver. This can page the on-call engineer.",
+            description =
+                    "Send a test notification to every receiver, and call the heartbeat. This can page the on-call engineer.",
             exitCodeList = {ExitCode.OK_HELP, FAILED_HELP, ExitCode.USAGE_HELP})
     int test(
             @Option(
@@ -66,7 +67,7 @@ final class NotifyCommand extends CommandGroup {
             @Mixin OutputFormat format)
             throws InvalidConfigException {
         AgentConfig config = ConfigLoader.load(file, Commands.vocabulary(Profiles.load()));
-        if (config.notification().receivers().isEmpty()) {
+        if (config.notification().receivers().isEmpty() && config.notification().heartbeat() == null) {
             throw CommandFailure.failed(file + " has no receivers; add one under 'notify'");
         }
         TestNotification notification = new TestNotification(
@@ -102,7 +103,8 @@ final class NotifyCommand extends CommandGroup {
     }
 
     private void printText(Result result) {
-        String outcome = result.error() == null ? "ok" : "failed: " + TerminalText.escape(result.error());
+        String success = result.confirms() ? "ok" : "accepted; check the channel, because delivery can still fail";
+        String outcome = result.error() == null ? success : "failed: " + TerminalText.escape(result.error());
         console.out().printf("%-12s  %s  %s%n", result.kind().key(), result.receiver(), outcome);
     }
 

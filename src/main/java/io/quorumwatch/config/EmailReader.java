@@ -21,10 +21,11 @@ final class EmailReader {
     private static final int IMPLICIT_TLS_PORT = 465;
     private static final int MAX_RECIPIENTS = 20;
     private static final String SERVER = "HOST:PORT, such as smtp.example.org:587";
-    private static final String ADDRESS = "an ASCII address, such as ops@example.org or Ops <ops@example.org>";
+    private static final String ADDRESS =
+            "an ASCII address with an optional name, such as ops@example.org or Ops <ops@example.org>";
     private static final String MAILBOX = "[\\w.!#$%&'*+/=?^`{|}~-]{1,64}@[A-Za-z0-9.-]{1,253}";
     private static final Pattern NAMED =
-            Pattern.compile("(?:\"?(?<name>[\\w .,'-]{0,64}?)\"? *<(?=.*>$)|(?!.*>$))(?<mailbox>" + MAILBOX + ")>?");
+            Pattern.compile("(?:\"?(?<name>[^\"<>@\\\\]{0,64}?)\"? *<(?=.*>$)|(?!.*>$))(?<mailbox>" + MAILBOX + ")>?");
 
     /** A comma outside of a quoted name. */
     private static final Pattern SEPARATOR = Pattern.compile("[,;](?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)");
@@ -50,7 +51,7 @@ final class EmailReader {
         if (user != null && mode == TlsMode.NONE) {
             user.refuseKey("a password is never sent without TLS", "tls-mode starttls or implicit, or no login", null);
         }
-        String hello = hello(keys.find("hello"));
+        String hello = hello(keys.find("hello"), sender);
         if (server == null || sender == null) {
             return List.of();
         }
@@ -156,11 +157,18 @@ final class EmailReader {
         return tls;
     }
 
-    private static String hello(@Nullable Setting setting) {
+    private static String hello(@Nullable Setting setting, @Nullable String sender) {
         String name = setting == null ? null : setting.text("a host name");
         if (setting != null && name != null && !name.matches("[A-Za-z0-9._-]{1,253}")) {
             setting.refuse("a host name");
         }
-        return name == null ? HostName.find() : name;
+        return name == null ? qualified(HostName.find(), sender) : name;
+    }
+
+    /** Strict servers refuse a name without a domain, which is all that a container has. */
+    static String qualified(String host, @Nullable String sender) {
+        return host.contains(".") || sender == null
+                ? host
+                : host + "." + sender.substring(sender.lastIndexOf('@') + 1).replace(">", "");
     }
 }

@@ -10,14 +10,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param urlFile the file that the URL came from, which is read again for each call
  * @param access credentials, TLS, headers and proxy
+ * @param method {@code POST} or {@code GET}
  */
-public record HeartbeatConfig(String url, @Nullable Path urlFile, Access access, Duration interval) {
+public record HeartbeatConfig(String url, @Nullable Path urlFile, Access access, Duration interval, String method) {
 
     public static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
+
+    /** Creates a heartbeat that posts. */
+    public HeartbeatConfig(String url, @Nullable Path urlFile, Access access, Duration interval) {
+        this(url, urlFile, access, interval, "POST");
+    }
+
+    public boolean usesGet() {
+        return method.equals("GET");
+    }
 
     /** Returns the redacted URL and the interval. */
     @Override
     public String toString() {
-        return Urls.redact(url) + " every " + DurationText.format(interval);
+        return Urls.redact(url) + " every " + DurationText.format(interval) + (usesGet() ? " with GET" : "");
     }
 }

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +48,12 @@ final class NotifyReader {
         }
         EndpointSetting endpoint;
         Duration interval = null;
+        String method = null;
         if (setting.isMapping()) {
             Section keys = setting.section();
             endpoint = EndpointSetting.require(keys, files, "/", "the URL of a dead man's switch");
             interval = keys.duration("interval", Duration.ofSeconds(1));
+            method = method(keys.find("method"));
             keys.close();
         } else {
             endpoint = EndpointSetting.ofUrl(setting, "/");
@@ -61,7 +64,17 @@ final class NotifyReader {
                         endpoint.url().toString(),
                         endpoint.urlFile(),
                         endpoint.access(),
-                        Objects.requireNonNullElse(interval, HeartbeatConfig.DEFAULT_INTERVAL));
+                        Objects.requireNonNullElse(interval, HeartbeatConfig.DEFAULT_INTERVAL),
+                        Objects.requireNonNullElse(method, "POST"));
+    }
+
+    private static @Nullable String method(@Nullable Setting setting) {
+        if (setting == null) {
+            return null;
+        }
+        List<String> methods = List.of("GET", "POST");
+        String method = setting.characters().toUpperCase(Locale.ROOT);
+        return methods.contains(method) ? method : setting.oneOf(methods);
     }
 
     /** A single receiver needs no list. */

@@ -4,6 +4,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -16,6 +19,7 @@ import io.vertx.ext.mail.MailMessage;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -30,21 +34,48 @@ public final class BoundedMailClient {
     /** Includes the server's certificates. */
     private static final int MAX_RECEIVED_BYTES = 256 * 1024;
 
-    private final Vertx vertx;
-    private final Promise<Void> result;
-    private @Nullable Channel channel;
+    /** How far the dialogue has come. */
+    public enum Stage {
+        CONNECTING,
+        CONNECTED,
+        /** The latest command is EHLO or HELO. */
+        HELLO,
+        /** The server has accepted the connection and any login. */
+        SENDING,
+        /** The server has the whole mail, and may deliver it whether or not it confirms that. */
+        SENT
+    }
 
-    public BoundedMailClient(Vertx vertx) {
+    private final Vertx vertx;
+    private final Context context;
+    private final Duration timeout;
+    private final Duration confirmationTimeout;
+    private final Runnable onAdmitted;
+    private final Promise<Void> result;
+    private final Promise<Void> sent;
+    private @Nullable Channel channel;
+    private Stage stage = Stage.CONNECTING;
+
+    /** The first timeout ends at {@link Stage#SENT}, where the second begins. {@code onAdmitted} runs at {@link Stage#SENDING}. */
+    public BoundedMailClient(Vertx vertx, Duration timeout, Duration confirmationTimeout, Runnable onAdmitted) {
         this.vertx = vertx;
+        context = vertx.getOrCreateContext();
+        this.timeout = timeout;
+        this.confirmationTimeout = confirmationTimeout;
+        this.onAdmitted = onAdmitted;
         result = VertxInternals.contextPromise(vertx);
+        sent = VertxInternals.contextPromise(vertx);
     }
 
     /** Call it once. When the future completes, the connection is being closed, so a late mail cannot overtake a newer one. */
-    public Future<Void> send(MailConfig config, MailMessage message, Duration timeout) {
+    public Future<Void> send(MailConfig config, MailMessage message) {
         MailClient client = MailClient.create(intercept(VertxInternal.class, vertx, this::observe), config);
-        var unused = client.sendMail(message).onComplete(sent -> result.tryComplete(), result::tryFail);
-        return result.future()
+        var unused = client.sendMail(message).onComplete(accepted -> result.tryComplete(), result::tryFail);
+        var unusedEnd = result.future().onComplete(ended -> sent.tryComplete());
+
+        return sent.future()
                 .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .compose(now -> result.future().timeout(confirmationTimeout.toMillis(), TimeUnit.MILLISECONDS))
                 .andThen(ended -> {
                     result.tryFail("the deadline has passed");
                     if (channel != null) {
@@ -54,9 +85,28 @@ public final class BoundedMailClient {
                 });
     }
 
-    /** Whether a connection was made, so that the server may have seen the mail. */
-    public boolean connected() {
-        return channel != null;
+    public Stage stage() {
+        return stage;
+    }
+
+    /** The client writes each command separately, and doubles a dot that starts a line of the content. */
+    private void advance(ByteBuf written) {
+        String start = written.toString(
+                written.readerIndex(), Math.min(4, written.readableBytes()), StandardCharsets.US_ASCII);
+        if (stage == Stage.SENDING && start.equals(".\r\n")) {
+            stage = Stage.SENT;
+            sent.tryComplete();
+        } else if (stage.compareTo(Stage.SENDING) < 0) {
+            stage = switch (start) {
+                case "EHLO", "HELO" -> Stage.HELLO;
+                case "MAIL" -> Stage.SENDING;
+                case "QUIT", "" -> stage;
+                default -> Stage.CONNECTED;
+            };
+            if (stage == Stage.SENDING) {
+                context.runOnContext(now -> onAdmitted.run());
+            }
+        }
     }
 
     private @Nullable Object observe(@Nullable Object created) {
@@ -78,6 +128,16 @@ public final class BoundedMailClient {
             var unused = channel.close();
             throw new IllegalStateException("connected after the deadline");
         }
+        stage = Stage.CONNECTED;
+        channel.pipeline().addBefore(socket.channelHandlerContext().name(), null, new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void write(ChannelHandlerContext pipeline, Object message, ChannelPromise promise) {
+                if (message instanceof ByteBuf bytes) {
+                    advance(bytes);
+                }
+                var unused = pipeline.write(message, promise);
+            }
+        });
         channel.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
             private long received;
 

@@ -40,7 +40,7 @@ final class AgentIncident {
 
     private static final Map<String, String> STEPS = Map.of(
             Condition.NOTIFIER_FAILING.key(),
-            "Check the receiver and its credentials with `quorumwatch notify test`. Run `quorumwatch status` to see the"
+            "Check the receiver and its credentials with `quorumwatch notify test`, and reload the agent once it works. Run `quorumwatch status` to see the"
                     + " incidents that it may have missed.",
             Condition.JOURNAL_UNWRITABLE.key(),
             "Free disk space or fix the permissions of agent.journal-directory before you restart the agent.",

@@ -28,11 +28,26 @@ final class DeliveryFailure extends Exception {
 
     private final Scope scope;
     private final Duration retryAfter;
+    private final boolean conclusive;
 
     DeliveryFailure(String message, Scope scope, Duration retryAfter) {
+        this(message, scope, retryAfter, false);
+    }
+
+    private DeliveryFailure(String message, Scope scope, Duration retryAfter, boolean conclusive) {
         super(message, null, false, false);
+        this.conclusive = conclusive;
         this.scope = scope;
         this.retryAfter = Collections.min(List.of(retryAfter, MAX_RETRY_AFTER));
+    }
+
+    /** A failure that is reported at once, because further attempts would take minutes to confirm it. */
+    static DeliveryFailure conclusive(String message, Scope scope, Duration retryAfter) {
+        return new DeliveryFailure(message, scope, retryAfter, true);
+    }
+
+    boolean isConclusive() {
+        return conclusive;
     }
 
     Scope scope() {

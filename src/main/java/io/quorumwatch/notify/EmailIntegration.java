@@ -41,6 +41,7 @@ record EmailIntegration(Email email) implements Integration {
                         + alert.content().id())
                 .setText(body.text.toString())
                 .setHtml("<!DOCTYPE html>\n<html><body>\n" + body.html + "</body></html>\n")
+                .addHeader("From", MailHeaders.address(email.from()))
                 .addHeader("To", to.length() > MAX_HEADER ? email.recipient() : to)
                 .addHeader(
                         "Message-ID",

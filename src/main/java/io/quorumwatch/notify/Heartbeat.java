@@ -5,7 +5,9 @@ import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
+import io.vertx.core.Future;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -66,17 +68,15 @@ final class Heartbeat {
         }
         busy = true;
         long started = shared.nanos();
-        String body = JsonText.of(new TreeMap<>(Map.of(
-                "kind",
-                NAME,
-                "agent",
-                agent,
-                "at",
-                String.valueOf(JsonForm.time(shared.clock().wall())))));
-        var unused = transport
-                .resolve(receiver(config))
-                .compose(destination -> transport.post(destination, body))
+        var unused = call(transport, config, agent, shared.clock().wall())
                 .onComplete(result -> completed(started, result.cause()));
+    }
+
+    /** Calls the URL once. */
+    static Future<Void> call(Transport transport, HeartbeatConfig config, String agent, Instant now) {
+        String body = JsonText.of(
+                new TreeMap<>(Map.of("kind", NAME, "agent", agent, "at", String.valueOf(JsonForm.time(now)))));
+        return transport.resolve(receiver(config)).compose(destination -> transport.beat(destination, config, body));
     }
 
     private void completed(long started, @Nullable Throwable error) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.notify.DeliveryFailure.Scope;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -84,6 +85,21 @@ interface Integration {
     /** Returns the URL to post to, given the configured one. */
     default String postUrl(String configured) {
         return configured;
+    }
+
+    /** Adds parameters that have no part in the receiver's identity. */
+    default URI requestUrl(URI destination) {
+        return destination;
+    }
+
+    /** Whether a successful response means that the message has arrived. */
+    default boolean confirmsDelivery() {
+        return true;
+    }
+
+    /** Returns how long to wait when a response asks for this long. */
+    default Duration retryAfter(Duration requested) {
+        return requested;
     }
 
     /** Joins rendered alerts. There are several only if it {@link #expiresAlerts}. */

@@ -52,6 +52,11 @@ final class NotificationSender {
     private Duration backoff = MIN_BACKOFF;
     private String fingerprint = "";
     private @Nullable String failure;
+
+    /** Outlasts a revision of the rejected message, which is no sign that the receiver has recovered. */
+    private @Nullable String heldRejection;
+
+    private @Nullable String lastRejection;
     private int consecutiveFailures;
     private long probeAtNanos;
     private Future<?> inFlight = Future.succeededFuture();
@@ -79,7 +84,16 @@ final class NotificationSender {
     /** Returns why the receiver is failing, or null. */
     @Nullable
     String failure() {
-        return failure != null ? failure : outbox.rejection();
+        if (failure != null) {
+            return failure;
+        }
+        return heldRejection != null && outbox.isBehind(false) ? heldRejection : outbox.rejection();
+    }
+
+    /** Returns why the receiver last rejected a message, or null if it has accepted one or was reloaded since. */
+    @Nullable
+    String lastRejection() {
+        return lastRejection;
     }
 
     /** Checks soon for something to send, unless a request or pause is in progress. */
@@ -98,6 +112,8 @@ final class NotificationSender {
             each.standbySinceNanos = null;
         }
         probeAtNanos = 0;
+        heldRejection = null;
+        lastRejection = null;
     }
 
     /** Stops sending. Completes when the outcome of the request in flight has been recorded. */
@@ -113,6 +129,9 @@ final class NotificationSender {
             return;
         }
         Notification next = outbox.next();
+        if (heldRejection != null && !outbox.isBehind(false)) {
+            heldRejection = null;
+        }
         if (next == null && shared.nanos() < probeAtNanos) {
             return;
         }
@@ -180,10 +199,14 @@ final class NotificationSender {
     private Future<Void> record(Notification notification, @Nullable Throwable error) {
         if (error == null) {
             outbox.delivered(notification);
+            lastRejection = null;
+        } else if (error instanceof DeliveryFailure rejected && rejected.scope() == Scope.REJECTED) {
+            lastRejection = rejected.getMessage();
         }
         // A backoff before the overtaking message would let a receiver recover in between, and so lose the resolution.
         boolean overtaken = error instanceof DeliveryFailure failed
                 && outbox.failed(notification, failed.scope(), String.valueOf(failed.getMessage()));
+        heldRejection = outbox.rejection();
         return finish(error == null ? Outcome.DELIVERED : Outcome.FAILED, error, !overtaken);
     }
 
@@ -209,7 +232,8 @@ final class NotificationSender {
         consecutiveFailures = error == null ? 0 : consecutiveFailures + 1;
         if (error == null) {
             failure = null;
-        } else if (consecutiveFailures >= FAILURE_THRESHOLD) {
+        } else if (consecutiveFailures >= FAILURE_THRESHOLD
+                || (error instanceof DeliveryFailure failed && failed.isConclusive())) {
             failure = String.valueOf(error.getMessage());
         }
     }

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.Secret;
 import java.util.Locale;
@@ -60,6 +61,18 @@ record Receiver(String id, String key, boolean sharesUrl, String source, Receive
                         .anyMatch(each -> routes(alert.cluster(), alert.allLabels(), each));
     }
 
+    /** Whether both are recipients in one list, and so get the same mails. */
+    boolean sharesMailsWith(Receiver other) {
+        Email own = config.email();
+        Email theirs = other.config.email();
+        return own != null
+                && theirs != null
+                && !own.recipient().equals(theirs.recipient())
+                && own.to().equals(theirs.to())
+                && config.match().equals(other.config.match())
+                && minSeverity() == other.minSeverity();
+    }
+
     Integration integration() {
         return integration(config);
     }
@@ -69,7 +82,7 @@ record Receiver(String id, String key, boolean sharesUrl, String source, Receive
         return switch (config.kind()) {
             case ALERTMANAGER -> new AlertmanagerIntegration();
             case WEBHOOK ->
-                config.template() == null ? new WebhookIntegration() : new TemplateIntegration(config.template());
+                config.template() == null ? new WebhookIntegration() : TemplateIntegration.of(config.template());
             case SLACK -> new SlackIntegration();
             case PAGERDUTY -> new PagerDutyIntegration();
             case EMAIL -> new EmailIntegration(Objects.requireNonNull(config.email()));

@@ -4,6 +4,7 @@ import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Failure;
 import io.quorumwatch.client.Requests;
+import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.Secret;
 import io.quorumwatch.config.Urls;
@@ -37,7 +38,7 @@ final class ReceiverClient implements Transport, AutoCloseable {
     /** Covers connecting, sending and the response. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static final int MAX_ERROR_BYTES = 64;
+    private static final int MAX_ERROR_BYTES = 256;
 
     private final Vertx vertx;
     private final AccessFiles files;
@@ -55,7 +56,7 @@ final class ReceiverClient implements Transport, AutoCloseable {
         HttpClientOptions options =
                 new HttpClientOptions().setKeepAlive(false).setConnectTimeout((int) TIMEOUT.toMillis());
         requests = new Requests(vertx.createHttpClient(options), files);
-        smtp = new SmtpClient(vertx, files, spares, SmtpClient.TIMEOUT);
+        smtp = new SmtpClient(vertx, files, spares, SmtpClient.TIMEOUT, clock);
     }
 
     @Override
@@ -85,15 +86,37 @@ final class ReceiverClient implements Transport, AutoCloseable {
     }
 
     @Override
+    public Future<Void> beat(Destination destination, HeartbeatConfig config, String message) {
+        Integration integration = destination.receiver().integration();
+        return exchange(destination, request -> {
+            if (config.usesGet()) {
+                request.setMethod(HttpMethod.GET).headers().remove(HttpHeaders.CONTENT_TYPE);
+                return request.send().compose(response -> check(integration, response));
+            }
+            return request.send(message)
+                    .compose(response -> check(integration, response)
+                            .recover(failure -> Future.failedFuture(suggestGet(response.statusCode(), failure))));
+        });
+    }
+
+    private static Throwable suggestGet(int status, Throwable failure) {
+        return status == 404 || status == 405
+                ? new DeliveryFailure(
+                        "status " + status + " (check the URL, or set method: GET)", Scope.REJECTED, Duration.ZERO)
+                : failure;
+    }
+
+    @Override
     public Future<Void> probe(Destination destination) {
         return destination.receiver().integration().protocol() == Protocol.SMTP
                 ? smtp.probe(destination)
                 : exchange(destination, request -> Future.succeededFuture());
     }
 
-    /** Releases the spare file descriptors. */
+    /** Drops queued mails, and releases the spare file descriptors. */
     @Override
     public void close() {
+        smtp.close();
         spares.close();
     }
 
@@ -118,8 +141,9 @@ final class ReceiverClient implements Transport, AutoCloseable {
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                 .putHeader(HttpHeaders.USER_AGENT, "quorumwatch");
         long deadline = clock.nanos() + TIMEOUT.toNanos();
-        Endpoint endpoint =
-                Endpoint.of(destination.url(), destination.receiver().config().access());
+        Endpoint endpoint = Endpoint.of(
+                destination.receiver().integration().requestUrl(destination.url()),
+                destination.receiver().config().access());
         Future<HttpClientRequest> opened = spares.lendTo(() -> requests.open(endpoint, options));
         // A connection that opens after the timeout is closed unused: a late request could overtake a newer one.
         return within(TIMEOUT, opened)
@@ -168,7 +192,8 @@ final class ReceiverClient implements Transport, AutoCloseable {
         return code.compose(body -> {
             String detail = integration.explain(status, body);
             String message = "status " + status + (detail.isEmpty() ? "" : " (" + detail + ")");
-            return Future.failedFuture(new DeliveryFailure(message, integration.scope(status), retryAfter));
+            return Future.failedFuture(
+                    new DeliveryFailure(message, integration.scope(status), integration.retryAfter(retryAfter)));
         });
     }
 

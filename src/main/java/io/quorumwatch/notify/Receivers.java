@@ -108,12 +108,13 @@ final class Receivers {
                         each.alert(), each.receiver().replaceFirst("#.*", ""), "the receiver was removed"));
     }
 
-    /** Reports the failing receivers to the agent's incident, and calls the heartbeat URL if there are none. */
+    /** Reports the failing receivers to the agent's incident, and calls the heartbeat URL unless alerts may be reaching nobody. */
     void check(AgentIncident incident, AgentHealth health, Instant now) {
         senders.forEach((receiver, sender) -> {
-            String failure = sender.failure();
+            String failure = failure(receiver, sender);
             if (failure != null) {
-                incident.receiverFails(name(receiver), failure, sender.outbox().isBehind(true), now);
+                incident.receiverFails(
+                        name(receiver), failure, sender.outbox().isBehind(true) && !isCovered(receiver), now);
             }
         });
         if (heartbeat != null) {
@@ -122,10 +123,27 @@ final class Receivers {
                 incident.receiverFails(Heartbeat.NAME, failure, false, now);
             }
             heartbeat.tick(() -> shared.gate().isCurrent()
-                    && senders.values().stream().allMatch(each -> each.failure() == null)
+                    && senders.entrySet().stream()
+                            .allMatch(each -> each.getValue().failure() == null || isCovered(each.getKey()))
                     && health.isMonitoring());
         }
         reportFailures();
+    }
+
+    /** A dead mailbox keeps failing between incidents, so that it warns once and not with each of them. */
+    private @Nullable String failure(Receiver receiver, NotificationSender sender) {
+        String failure = sender.failure();
+        return failure == null && sender.lastRejection() != null && isCovered(receiver)
+                ? sender.lastRejection()
+                : failure;
+    }
+
+    /** Whether another recipient of the same mails works. */
+    private boolean isCovered(Receiver receiver) {
+        return senders.entrySet().stream()
+                .anyMatch(other -> receiver.sharesMailsWith(other.getKey())
+                        && other.getValue().failure() == null
+                        && other.getValue().lastRejection() == null);
     }
 
     Future<?> stop() {
@@ -157,7 +175,8 @@ final class Receivers {
 
     private void reportFailures() {
         SortedMap<String, String> reasons = new TreeMap<>();
-        senders.forEach((receiver, sender) -> reasons.compute(name(receiver), (name, none) -> sender.failure()));
+        senders.forEach(
+                (receiver, sender) -> reasons.compute(name(receiver), (name, none) -> failure(receiver, sender)));
         if (heartbeat != null && heartbeat.failure() != null) {
             reasons.put(Heartbeat.NAME, heartbeat.failure());
         }

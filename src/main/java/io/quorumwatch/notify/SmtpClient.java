@@ -1,13 +1,13 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.client.AccessFiles;
-import io.quorumwatch.client.Failure;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.TlsMode;
 import io.quorumwatch.internal.BoundedMailClient;
+import io.quorumwatch.internal.BoundedMailClient.Stage;
 import io.quorumwatch.internal.VertxInternals;
-import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
+import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -19,35 +19,35 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.ext.mail.LoginOption;
 import io.vertx.ext.mail.MailConfig;
 import io.vertx.ext.mail.MailMessage;
-import io.vertx.ext.mail.SMTPException;
 import io.vertx.ext.mail.StartTLSOptions;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.net.ssl.SSLException;
+import java.util.concurrent.atomic.AtomicReference;
 
-/** Sends single mails, each on its own connection. A server may echo credentials, so failures have only the codes of its reply. */
+/** Sends single mails, each on its own connection, through one queue for each server. Confined to one context. */
 final class SmtpClient {
 
-    /** Covers the whole dialogue. Servers delay their greeting and scan the content, so it is longer than for HTTP. */
+    /** Covers the dialogue up to the end of the content. Servers delay their greeting, so it is longer than for HTTP. */
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** Providers lock an account after repeated failed logins. */
-    private static final Duration LOGIN_RETRY = Duration.ofMinutes(2);
-
-    private static final Pattern ENHANCED_CODE = Pattern.compile("\\d{3}[ -]([45]\\.\\d{1,3}\\.\\d{1,3})\\b");
+    /** A retry would duplicate a mail that the server is still scanning. RFC 5321 suggests ten minutes, which is too long for a page. */
+    private static final Duration CONFIRMATION_TIMEOUT = Duration.ofMinutes(3);
 
     private final Vertx vertx;
     private final AccessFiles files;
     private final SpareDescriptors spares;
     private final Duration timeout;
     private final NetClient probes;
+    private final AgentClock clock;
+    private final Map<String, MailQueue> queues = new HashMap<>();
+    private final Map<String, Future<Void>> runningProbes = new HashMap<>();
 
-    SmtpClient(Vertx vertx, AccessFiles files, SpareDescriptors spares, Duration timeout) {
+    SmtpClient(Vertx vertx, AccessFiles files, SpareDescriptors spares, Duration timeout, AgentClock clock) {
+        this.clock = clock;
         this.vertx = vertx;
         this.files = files;
         this.spares = spares;
@@ -57,18 +57,51 @@ final class SmtpClient {
 
     /** Sends a mail that {@link EmailIntegration} has rendered. */
     Future<Void> send(Destination destination, String mail) {
-        AtomicBoolean connected = new AtomicBoolean();
-        return tls(destination)
-                .compose(tls -> spares.lendTo(() -> {
-                    BoundedMailClient client = new BoundedMailClient(vertx);
-                    return client.send(config(destination, tls), new MailMessage(new JsonObject(mail)), timeout)
-                            .andThen(ended -> connected.set(client.connected()));
-                }))
-                .recover(failure -> Future.failedFuture(classify(failure, connected.get())));
+        return queues.computeIfAbsent(destination.receiver().server(), server -> new MailQueue(clock))
+                .submit(session(destination), onAdmitted -> attempt(destination, mail, onAdmitted));
     }
 
-    /** Waits for the greeting and quits. */
+    /** Starts no further mail. */
+    void close() {
+        queues.values().forEach(MailQueue::close);
+    }
+
+    private Future<Void> attempt(Destination destination, String mail, Runnable onAdmitted) {
+        AtomicReference<Stage> reached = new AtomicReference<>(Stage.CONNECTING);
+        return tls(destination)
+                .compose(tls -> spares.lendTo(() -> {
+                    BoundedMailClient client = new BoundedMailClient(vertx, timeout, CONFIRMATION_TIMEOUT, onAdmitted);
+                    return client.send(config(destination, tls), new MailMessage(new JsonObject(mail)))
+                            .andThen(ended -> reached.set(client.stage()));
+                }))
+                .recover(failure -> {
+                    Stage stage = Objects.requireNonNull(reached.get());
+                    return Future.failedFuture(SmtpFailures.classify(
+                            failure, stage, stage == Stage.SENT ? CONFIRMATION_TIMEOUT : timeout));
+                });
+    }
+
+    /** Identifies all that decides whether the server admits the agent. */
+    private static String session(Destination destination) {
+        Email email = email(destination);
+        return Signature.fingerprint(Arrays.asList(
+                        email.host(),
+                        email.port(),
+                        email.tlsMode(),
+                        email.hello(),
+                        email.username(),
+                        destination.secret(),
+                        destination.receiver().config().access())
+                .toString());
+    }
+
+    /** Waits for the greeting and quits. Recipients share a probe that is in progress. */
     Future<Void> probe(Destination destination) {
+        runningProbes.values().removeIf(Future::isComplete);
+        return runningProbes.computeIfAbsent(session(destination), session -> connect(destination));
+    }
+
+    private Future<Void> connect(Destination destination) {
         Email email = email(destination);
         ConnectOptions options = new ConnectOptions()
                 .setHost(email.host())
@@ -82,7 +115,7 @@ final class SmtpClient {
                             .eventually(socket::close)
                             .onComplete(closed -> spares.refillSoon());
                 }))
-                .recover(failure -> Future.failedFuture(classify(failure, false)));
+                .recover(failure -> Future.failedFuture(SmtpFailures.classify(failure, Stage.CONNECTING, timeout)));
     }
 
     private Future<Void> greeting(NetSocket socket) {
@@ -132,50 +165,5 @@ final class SmtpClient {
                         .setAuthMethods("PLAIN LOGIN CRAM-MD5")
                         .setUsername(email.username())
                         .setPassword(destination.secret());
-    }
-
-    private DeliveryFailure classify(Throwable failure, boolean connected) {
-        if (failure instanceof SMTPException reply) {
-            return rejection(reply);
-        }
-        String message = String.valueOf(failure.getMessage());
-        if (failure instanceof SSLException || failure.getCause() instanceof SSLException) {
-            return new DeliveryFailure("TLS: " + Failure.classify(failure).message(), Scope.RECEIVER, Duration.ZERO);
-        }
-        if (message.startsWith("STARTTLS required")) {
-            return new DeliveryFailure(
-                    "the server does not offer STARTTLS; check tls-mode", Scope.RECEIVER, Duration.ZERO);
-        }
-        if (message.startsWith("login is required")) {
-            return new DeliveryFailure(
-                    "the server offers no PLAIN, LOGIN or CRAM-MD5 login", Scope.RECEIVER, Duration.ZERO);
-        }
-        return new DeliveryFailure(
-                failure instanceof TimeoutException ? "no response within " + timeout.toSeconds() + " s" : message,
-                connected ? Scope.UNCERTAIN : Scope.RECEIVER,
-                Duration.ZERO);
-    }
-
-    /** Only the reply to the content can be about this one message. Any earlier one would be the same for all. */
-    private static DeliveryFailure rejection(SMTPException reply) {
-        String stage = String.valueOf(reply.getMessage());
-        Matcher enhanced = ENHANCED_CODE.matcher(reply.getReplyMessage());
-        String code = "SMTP " + reply.getReplyCode() + (enhanced.lookingAt() ? " " + enhanced.group(1) : "");
-        if (reply.isTransient()) {
-            Scope scope = stage.startsWith("sending data") ? Scope.UNCERTAIN : Scope.RECEIVER;
-            return new DeliveryFailure(code + " (temporary rejection)", scope, Duration.ZERO);
-        }
-        if (stage.startsWith("AUTH")) {
-            return new DeliveryFailure(code + " (check username and password)", Scope.RECEIVER, LOGIN_RETRY);
-        }
-        if (stage.startsWith("got error response") || stage.startsWith("HELO")) {
-            return new DeliveryFailure(code + " (the server refuses the connection)", Scope.RECEIVER, Duration.ZERO);
-        }
-        String refused =
-                stage.startsWith("sender") ? "sender" : stage.startsWith("recipient") ? "recipient" : "message";
-        String hint = reply.getReplyCode() == 530
-                ? "the server requires TLS or a login"
-                : "the server refuses the " + refused;
-        return new DeliveryFailure(code + " (" + hint + ")", Scope.REJECTED, Duration.ZERO);
     }
 }

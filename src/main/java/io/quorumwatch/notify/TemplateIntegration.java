@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Posts a webhook's own body template, usually to a chat service. */
-record TemplateIntegration(BodyTemplate template) implements Integration {
+class TemplateIntegration implements Integration {
 
     // In bytes. Together they stay within the 4,096 of a Telegram or ntfy message, and of a Discord embed.
     private static final int MAX_SUMMARY = 700;
@@ -18,10 +18,29 @@ record TemplateIntegration(BodyTemplate template) implements Integration {
     private static final int MAX_DETAIL = 500;
     private static final int MAX_FOOTER = 200;
 
-    private static final int MAX_LINES = 30;
-
     /** Matches only from the start of a run of white space, or else a long run would take quadratic time. */
     private static final Pattern LINE_BREAK = Pattern.compile("(?<!\\s)\\s*\n\\s*");
+
+    private final BodyTemplate template;
+
+    TemplateIntegration(BodyTemplate template) {
+        this.template = template;
+    }
+
+    /** A preset also follows the rules of its service. */
+    static TemplateIntegration of(BodyTemplate template) {
+        return switch (template.name()) {
+            case "discord" -> new DiscordIntegration(template);
+            case "teams" -> new TeamsIntegration(template);
+            case "telegram" -> new TelegramIntegration(template);
+            default -> new TemplateIntegration(template);
+        };
+    }
+
+    /** The bytes that links take from the message's limit. */
+    int visibleLinkBytes(MessageText text) {
+        return 0;
+    }
 
     @Override
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {
@@ -51,7 +70,7 @@ record TemplateIntegration(BodyTemplate template) implements Integration {
     }
 
     /** {@code substitute} applies to the texts that can quote a member, before they are cut; {@code escape} to all, afterwards. */
-    private static Map<String, Object> texts(
+    private Map<String, Object> texts(
             Alert alert, MessageText text, UnaryOperator<String> substitute, UnaryOperator<String> escape) {
         Map<String, String> texts = new HashMap<>();
         texts.put("title", text.status() + ": " + alert.cluster());
@@ -62,7 +81,7 @@ record TemplateIntegration(BodyTemplate template) implements Integration {
         texts.put("incident_url", text.incidentUrl());
         texts.put("runbook_url", text.runbookUrl());
         texts.put("summary", fit(text.summary(), substitute, MAX_SUMMARY));
-        texts.put("next", fit(text.next(), substitute, MAX_NEXT));
+        texts.put("next", fit(text.next(), substitute, Math.max(MAX_DETAIL, MAX_NEXT - visibleLinkBytes(text))));
         texts.put("symptoms", fit(text.symptoms(), substitute, MAX_DETAIL));
         texts.put("evidence", fit(text.evidence(), substitute, MAX_DETAIL));
         texts.put("footer", fit(text.footer(), substitute, MAX_FOOTER));
@@ -74,7 +93,7 @@ record TemplateIntegration(BodyTemplate template) implements Integration {
 
     /** A line costs about 100 bytes in a card, so the last one takes the rest. */
     private static List<String> lines(String text) {
-        return text.isBlank() ? List.of() : List.of(LINE_BREAK.split(text.strip(), MAX_LINES));
+        return text.isBlank() ? List.of() : List.of(LINE_BREAK.split(text.strip(), BodyTemplate.MAX_LINES));
     }
 
     /** Control characters become spaces first, because that changes what is markup. Lookalikes can be longer, so it cuts again. */

@@ -8,12 +8,14 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,16 +31,24 @@ public final class TestNotification {
      *
      * @param receiver its name in metrics and logs
      * @param error null if it accepted the notification
+     * @param confirms whether acceptance means that the message has arrived
      */
     public record Result(
-            Kind kind, String receiver, @Nullable String error) {}
+            Kind kind, String receiver, @Nullable String error, boolean confirms) {
+
+        public Result(Kind kind, String receiver, @Nullable String error) {
+            this(kind, receiver, error, true);
+        }
+    }
 
     private final ClusterContext context;
     private final Alert alert;
+    private final String agentId;
     private final AgentClock clock;
 
     public TestNotification(String agentId, Severity severity, Map<String, String> labels, AgentClock clock) {
         this.clock = clock;
+        this.agentId = agentId;
         context = ClusterContext.of(CLUSTER, CLUSTER, null, null, null).withLabels(labels);
         Instant now = clock.wall();
         RankedCause cause = new RankedCause(
@@ -63,19 +73,31 @@ public final class TestNotification {
         alert = Alert.assumed(context, Channel.ON_CALL, incident, now);
     }
 
-    /** Tries every receiver once, in parallel and regardless of its minimum severity. */
+    /** Tries every receiver and the heartbeat once, in parallel and regardless of its minimum severity. */
     public Future<List<Result>> send(Vertx vertx, NotifySettings settings) {
         return OnContext.run(vertx.getOrCreateContext(), () -> {
             ReceiverClient client = new ReceiverClient(vertx, clock);
-            List<Future<Result>> results = ReceiverNames.of(settings).entrySet().stream()
-                    .map(named -> sendTo(client, named.getKey(), alert.withShared(settings.labels()))
-                            .transform(sent -> Future.succeededFuture(new Result(
-                                    named.getKey().kind(),
-                                    named.getValue(),
-                                    sent.failed() ? String.valueOf(sent.cause().getMessage()) : null))))
-                    .toList();
+            List<Future<Result>> results = new ArrayList<>();
+            ReceiverNames.of(settings)
+                    .forEach((receiver, name) -> results.add(
+                            result(receiver, name, sendTo(client, receiver, alert.withShared(settings.labels())))));
+            HeartbeatConfig heartbeat = settings.heartbeat();
+            if (heartbeat != null) {
+                results.add(result(
+                        Heartbeat.receiver(heartbeat),
+                        Heartbeat.NAME,
+                        Heartbeat.call(client, heartbeat, agentId, clock.wall())));
+            }
             return Future.all(results).andThen(sent -> client.close()).map(all -> all.<Result>list());
         });
+    }
+
+    private static Future<Result> result(Receiver receiver, String name, Future<Void> attempt) {
+        return attempt.transform(sent -> Future.succeededFuture(new Result(
+                receiver.kind(),
+                name,
+                sent.failed() ? String.valueOf(sent.cause().getMessage()) : null,
+                receiver.integration().confirmsDelivery())));
     }
 
     /** An Alertmanager alert is left to expire, because one that resolves within {@code group_wait} is never routed. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.config.HeartbeatConfig;
 import io.vertx.core.Future;
 import java.net.URI;
 
@@ -26,6 +27,11 @@ interface Transport {
 
     /** Sends a rendered message, and fails with a {@link DeliveryFailure} unless the receiver accepts it. */
     Future<Void> post(Destination destination, String message);
+
+    /** Calls a dead man's switch. A transport without HTTP methods treats that as any message. */
+    default Future<Void> beat(Destination destination, HeartbeatConfig config, String message) {
+        return post(destination, message);
+    }
 
     /** Connects without sending a request. */
     Future<Void> probe(Destination destination);

@@ -270,7 +270,7 @@ email:
     password-file: {is: text, description: "File with the password."}
     tls-mode: {one-of: [starttls, implicit, none], description: "Default: implicit on port 465, otherwise starttls. With none there can be no login."}
     tls: {is: tls, aliases: [tls-config], description: "Trusted certificates and the client certificate."}
-    hello: {is: text, description: "The agent's name in EHLO. Default: the host name."}
+    hello: {is: text, description: "The agent's name in EHLO. Default: the host name, with the sender's domain if it has none."}
     min-severity: *min-severity
     match: *match
     absence-grace: *absence-grace
@@ -290,6 +290,7 @@ heartbeat:
   keys:
     <<: *endpoint
     interval: {is: duration, description: "How often the URL is called."}
+    method: {one-of: [POST, GET, post, get], description: "GET sends no body. Default: POST."}
 
 severity: {one-of: [info, warning, page, critical]}
 audience: {one-of: [on-call, tee-operator, security]}

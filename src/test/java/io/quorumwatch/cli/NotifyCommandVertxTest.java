@@ -235,4 +235,54 @@ class NotifyCommandVertxTest {
         assertThat(run("notify test", "").err()).contains("has no receivers");
         assertThat(run("notify test --cluster typo", "webhooks: MOCK").code()).isEqualTo(2);
     }
+
+    @Test
+    void testsTheHeartbeatWithItsMethod() throws Exception {
+        int port = await(vertx.createHttpServer()
+                        .requestHandler(request -> {
+                            var unused = request.response()
+                                    .setStatusCode(request.method().name().equals("GET") ? 200 : 404)
+                                    .end();
+                        })
+                        .listen(0, "127.0.0.1"))
+                .actualPort();
+        String heartbeat = "heartbeat: {url: 'http://127.0.0.1:" + port + "/s3cr3t'";
+
+        Ended posted = run("notify test", heartbeat + "}");
+
+        assertThat(posted.code()).isEqualTo(1);
+        assertThat(posted.out()).contains("heartbeat", "set method: GET");
+        assertDelivers(heartbeat + ", method: get}");
+    }
+
+    @Test
+    void discordConfirmsAMessageAndTeamsDoesNot() throws IOException {
+        assertDelivers("webhooks: {url: 'http://MOCK/hook?thread_id=1', template: discord}");
+
+        assertThat(mock.requests().get(0).uri()).isEqualTo("/hook?thread_id=1&wait=true");
+        assertThat(run("notify test", "webhooks: {url: 'http://MOCK/hook', template: teams}")
+                        .out())
+                .contains("accepted; check the channel");
+    }
+
+    @Test
+    void telegramGetsItsTopicAndItsErrorIsExplained() throws IOException {
+        mock.failNext(
+                400,
+                "{\"ok\":false,\"error_code\":400,\"description\":\"Bad Request: message thread not found s3cr3t\"}",
+                Map.of());
+        String chat =
+                "webhooks: {url: 'http://MOCK/bots3cr3t/sendMessage', template: telegram, variables: {chat-id: 1, message-thread-id: 7}}";
+
+        assertThat(run("notify test", chat).out()).contains("check message_thread_id");
+        assertThat(mock.requests().get(0).json().getString("message_thread_id")).isEqualTo("7");
+        assertThat(run("check --format json", chat).out()).doesNotContain("unused_variable", "unexpected_url");
+    }
+
+    @Test
+    void checkWarnsOfAnUnusedVariableAndATopicInTheUrl() throws IOException {
+        String chat = "webhooks: {url: 'http://MOCK/s3cr3t', template: ntfy, variables: {topic: s3cr3t, tag: s3cr3t}}";
+
+        assertThat(run("check --format json", chat).out()).contains("does not use the variable tag", "topic_in_url");
+    }
 }

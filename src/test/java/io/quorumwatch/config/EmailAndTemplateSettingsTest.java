@@ -96,4 +96,26 @@ class EmailAndTemplateSettingsTest {
         Files.writeString(file, "{}", StandardCharsets.UTF_16);
         assertThatThrownBy(() -> parse(OWN)).hasMessageContaining("is not UTF-8");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''          | {{#page}}             | {{/page}}             | 3500 | at most 16 levels
+            {{=<% %>=}} | <%^page%>             | <%/page%>             | 17   | at most 16 levels
+            ''          | {{#plain.next_lines}} | {{/plain.next_lines}} | 40   | a list inside a list
+            ''          | {{#entrySet}}         | {{/entrySet}}         | 15   | a list inside a list
+            ''          | {{next}}              | ''                    | 300  | could exceed 1 MiB
+            """)
+    void refusesATemplateBeyondTheLimits(String start, String open, String close, int times, String message)
+            throws IOException {
+        Files.writeString(
+                directory.resolve("body.mustache"), start + "[\"" + open.repeat(times) + close.repeat(times) + "\"]");
+
+        assertThatThrownBy(() -> parse(OWN)).hasMessageContaining(message);
+    }
+
+    @Test
+    void aShortHostNameGetsTheSendersDomain() {
+        assertThat(EmailReader.qualified("pod-0", "\"Ops\" <a@example.org>")).isEqualTo("pod-0.example.org");
+        assertThat(EmailReader.qualified("host.test", "a@example.org")).isEqualTo("host.test");
+    }
 }

@@ -4,14 +4,17 @@ import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.HeartbeatConfig;
+import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.ReceiverMatch;
+import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The agent's own failures, and its heartbeat. */
@@ -153,5 +156,55 @@ class AgentAlertsTest {
 
         assertThat(heartbeatsIn(60)).isGreaterThan(3);
         assertThat(world.slack.last().json().encode()).contains("notification delivery is failing (heartbeat)");
+    }
+
+    private void useMail(DeliveryFailure failure, String... failing) throws InvalidConfigException {
+        Stream<ReceiverConfig> recipients =
+                ExampleAlerts.receivers("email: {smtp: 'mail.test:25', from: a@h, to: [b@h, c@h]}").keySet().stream()
+                        .map(Receiver::config);
+        world.configure(
+                Stream.concat(recipients, world.settings().receivers().stream()).toArray(ReceiverConfig[]::new));
+        Stream.of(failing).forEach(recipient -> world.mailFailures.put(recipient, failure));
+        useHeartbeat();
+    }
+
+    @Test
+    void aDeadMailboxWarnsOnceWhileAnotherRecipientWorks() throws InvalidConfigException {
+        useMail(new DeliveryFailure("SMTP 550", Scope.REJECTED, Duration.ZERO), "b@h");
+        for (int outage = 0; outage < 3; outage++) {
+            world.fire("kv", OUTAGE);
+            assertThat(heartbeatsIn(300)).isEqualTo(5);
+            world.recover("kv");
+            assertThat(heartbeatsIn(900)).isEqualTo(15);
+        }
+        assertThat(world.slack.news())
+                .filteredOn(news -> news.startsWith("agent"))
+                .containsExactly("agent warning");
+        assertThat(world.pagerDuty.news()).noneMatch(news -> news.startsWith("agent"));
+
+        world.mailFailures.clear();
+        world.fire("kv", OUTAGE);
+        world.advance(60);
+        assertThat(world.slack.news()).contains("agent resolved");
+    }
+
+    @Test
+    void aListWithoutAWorkingMailboxPagesAndStopsTheHeartbeat() throws InvalidConfigException {
+        useMail(new DeliveryFailure("SMTP 550", Scope.REJECTED, Duration.ZERO), "b@h", "c@h");
+        world.fire("kv", OUTAGE);
+        world.advance(100);
+        world.diagnose("kv", Trouble.cause("disk-full", "free space"), OUTAGE);
+
+        assertThat(heartbeatsIn(900)).isZero();
+        assertThat(world.pagerDuty.news()).contains("agent page");
+    }
+
+    @Test
+    void aRefusedLoginIsReportedAtOnce() throws InvalidConfigException {
+        useMail(DeliveryFailure.conclusive("SMTP 535", Scope.RECEIVER, Duration.ofMinutes(2)), "b@h", "c@h");
+        world.fire("kv", OUTAGE);
+        world.advance(5);
+
+        assertThat(world.slack.news()).containsExactly("kv page", "agent page");
     }
 }

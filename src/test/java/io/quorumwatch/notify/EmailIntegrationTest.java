@@ -9,8 +9,11 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.notify.Integration.Occasion;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.mail.MailMessage;
+import io.vertx.ext.mail.mailencoder.MailEncoder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EmailIntegrationTest {
 
@@ -85,5 +88,25 @@ class EmailIntegrationTest {
                 .extracting(Receiver::id)
                 .doesNotHaveDuplicates()
                 .endsWith(one.keySet().iterator().next().id());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a@h                      | a@h
+            Quorumwatch (prod) <a@h> | "Quorumwatch (prod)" <a@h>
+            "[ops] R&D" <a@h>        | "[ops] R&D" <a@h>
+            Jörg <a@h>               | =?UTF-8?B?SsO2cmc=?= <a@h>
+            """)
+    void encodesTheSendersName(String from, String header) throws InvalidConfigException {
+        Receiver receiver = ExampleAlerts.receivers("email: {smtp: 'h:25', to: b@h, from: '" + from + "'}")
+                .keySet()
+                .iterator()
+                .next();
+        MailMessage mail =
+                new MailMessage(new JsonObject(receiver.integration().render(alert, Occasion.FIRST, CONTEXT, NOW)));
+
+        assertThat(new MailEncoder(mail, "h").encode().lines())
+                .filteredOn(line -> line.startsWith("From:"))
+                .containsExactly("From: " + header);
     }
 }

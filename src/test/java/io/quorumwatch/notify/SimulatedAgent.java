@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.Secret;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.internal.ErrorBarrier;
@@ -111,7 +112,7 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     public Future<Destination> resolve(Receiver receiver) {
         String key = receiver.config().secret() instanceof Secret.Inline inline
                 ? inline.value()
-                : world.receiver(receiver.kind()).routingKey;
+                : receiver.config().email() != null ? "" : world.receiver(receiver.kind()).routingKey;
         return Future.succeededFuture(
                 new Destination(receiver, URI.create(receiver.config().url()), key));
     }
@@ -122,12 +123,18 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
             world.heartbeats++;
             return world.heartbeatFails ? Future.failedFuture("status 404") : Future.succeededFuture();
         }
+        Email email = destination.receiver().config().email();
+        if (email != null) {
+            DeliveryFailure failure = world.mailFailures.get(email.recipient());
+            return later(failure == null ? Future.succeededFuture() : Future.failedFuture(failure));
+        }
         return later(world.receiver(destination.receiver().kind()).post(destination, json));
     }
 
     @Override
     public Future<Void> probe(Destination destination) {
-        boolean down = world.receiver(destination.receiver().kind()).mode == ModelReceiver.Mode.DOWN;
+        boolean down = destination.receiver().config().email() == null
+                && world.receiver(destination.receiver().kind()).mode == ModelReceiver.Mode.DOWN;
         return later(down ? Future.failedFuture("connection refused") : Future.succeededFuture());
     }
 

@@ -54,6 +54,9 @@ final class Simulation {
     int heartbeats;
     boolean heartbeatFails;
 
+    /** How mail to these recipients fails. All other mail is accepted. */
+    final Map<String, DeliveryFailure> mailFailures = new HashMap<>();
+
     private final Map<String, WatchPlan> plans = new TreeMap<>();
     private NotifySettings settings = ReceiverConfig.settings(
             receivers.stream().map(ModelReceiver::config).toList(), null);

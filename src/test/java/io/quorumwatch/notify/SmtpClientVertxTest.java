@@ -4,6 +4,7 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.internal.BoundedMailClient;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Integration.Occasion;
 import io.quorumwatch.notify.Transport.Destination;
@@ -17,6 +18,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.parsetools.RecordParser;
+import io.vertx.ext.mail.MailConfig;
+import io.vertx.ext.mail.MailMessage;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +63,8 @@ class SmtpClientVertxTest {
                         ExampleAlerts.NOW);
         Throwable failure = await(OnLoop.ask(vertx, () -> {
             SpareDescriptors spares = new SpareDescriptors(Timers.of(vertx), new SystemClock());
-            SmtpClient client = new SmtpClient(vertx, new AccessFiles(vertx.fileSystem(), timeout), spares, timeout);
+            SmtpClient client = new SmtpClient(
+                    vertx, new AccessFiles(vertx.fileSystem(), timeout), spares, timeout, new SystemClock());
             return (probe ? client.probe(destination) : client.send(destination, mail))
                     .andThen(ended -> spares.close())
                     .transform(ended -> Future.succeededFuture(ended.cause()));
@@ -69,7 +73,7 @@ class SmtpClientVertxTest {
         return (DeliveryFailure) failure;
     }
 
-    /** Accepts everything but one command. */
+    /** Accepts everything but one command, to which an empty reply is none. */
     private static Handler<NetSocket> replying(String command, String reply) {
         return replying(command, reply, new CopyOnWriteArrayList<>());
     }
@@ -79,6 +83,9 @@ class SmtpClientVertxTest {
             AtomicBoolean inData = new AtomicBoolean();
             socket.handler(RecordParser.newDelimited("\r\n", buffer -> {
                 String line = buffer.toString();
+                if (line.equals(command) && reply.isEmpty()) {
+                    return;
+                }
                 if (!inData.get() || line.equals(".")) {
                     received.add(line);
                     inData.set(line.equals("DATA"));
@@ -96,6 +103,7 @@ class SmtpClientVertxTest {
             greeting | 554 no           | RECEIVER  | SMTP 554 (the server refuses the connection)
             MAIL     | 553 5.7.1 s3cr3t | REJECTED  | SMTP 553 5.7.1 (the server refuses the sender)
             RCPT     | 452 4.2.2 full   | RECEIVER  | SMTP 452 4.2.2 (temporary rejection)
+            RCPT     | 504 5.5.2 Helo   | RECEIVER  | SMTP 504 5.5.2 (set hello to a fully qualified name that the server accepts)
             RCPT     | 550 no           | REJECTED  | SMTP 550 (the server refuses the recipient)
             .        | 451 later        | UNCERTAIN | SMTP 451 (temporary rejection)
             .        | 554 spam         | REJECTED  | SMTP 554 (the server refuses the message)
@@ -118,7 +126,8 @@ class SmtpClientVertxTest {
 
     @Test
     void aSilentServerIsDisconnectedAtTheDeadline() throws Exception {
-        assertThat(attempt(false, Duration.ofSeconds(2), socket -> {})).hasMessage("no response within 2 s");
+        assertThat(attempt(false, Duration.ofSeconds(2), socket -> {}))
+                .hasMessage("no response within 2 s; check the port and tls-mode");
     }
 
     @Test
@@ -136,5 +145,38 @@ class SmtpClientVertxTest {
     void aProbeFailsOnAnotherProtocol() throws Exception {
         assertThat(attempt(true, Waiting.LIMIT, replying("greeting", "SSH-2.0")))
                 .hasMessageContaining("does not speak SMTP");
+    }
+
+    @Test
+    void theFinalReplyHasItsOwnDeadline() throws Exception {
+        int port = await(vertx.createNetServer()
+                        .connectHandler(replying(".", ""))
+                        .listen(0, "127.0.0.1"))
+                .actualPort();
+        MailConfig config =
+                new MailConfig("127.0.0.1", port).setOwnHostname("agent.test").setPipelining(false);
+        Duration brief = Duration.ofMillis(1);
+
+        DeliveryFailure failure = await(OnLoop.ask(vertx, () -> {
+            BoundedMailClient client = new BoundedMailClient(vertx, Duration.ofDays(1), brief, () -> {});
+            return client.send(config, new MailMessage("a@example.org", "b@example.org", "subject", "text"))
+                    .transform(ended ->
+                            Future.succeededFuture(SmtpFailures.classify(ended.cause(), client.stage(), brief)));
+        }));
+
+        assertThat(failure).hasMessageContaining("did not confirm the mail");
+        assertThat(failure.isConclusive()).isTrue();
+    }
+
+    @Test
+    void aServerThatHangsUpAfterEhloGetsAHint() throws Exception {
+        DeliveryFailure failure = attempt(false, Waiting.LIMIT, socket -> {
+            var unused = socket.handler(hello -> {
+                        var unusedClose = socket.close();
+                    })
+                    .write("220 ready\r\n");
+        });
+
+        assertThat(failure).hasMessageContaining("set hello");
     }
 }

@@ -10,6 +10,7 @@ import io.quorumwatch.config.template.BodyTemplate;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.testing.Seeds;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -66,7 +67,7 @@ class TemplateIntegrationTest {
     @ParameterizedTest
     @FieldSource("PRESETS")
     void staysWithinItsLimitsAndKeepsForeignTextOutOfMarkup(String preset) throws Exception {
-        TemplateIntegration integration = integration(BodyTemplate.preset(preset));
+        TemplateIntegration integration = preset(preset);
         for (String piece : MARKUP) {
             verify(preset, render(integration, "x" + piece.repeat(3000)));
         }
@@ -106,7 +107,7 @@ class TemplateIntegrationTest {
                 assertThat(text.replaceAll("<[^>]*>", "").replaceAll("&\\w+;", "&"))
                         .hasSizeLessThan(4096);
                 assertNoMarkup(text.replaceFirst("<pre>[^<>]*</pre>", "")
-                        .replaceAll("<b>(Firing \\(page\\): kv|Next step)</b>|<a href=\"" + LINK + "\">[\\w ]+</a>", "")
+                        .replaceAll("<b>(Firing \\(page\\): kv|Next step)</b>|(Incident|Runbook): " + LINK, "")
                         .replaceFirst("<i>([^<]*)</i>$", "$1"));
             }
             case "google-chat" -> {
@@ -172,5 +173,16 @@ class TemplateIntegrationTest {
                 .extracting(
                         each -> new Destination(each, URI.create(each.config().url()), "").fingerprint())
                 .doesNotHaveDuplicates();
+    }
+
+    private static TemplateIntegration preset(String name) throws Exception {
+        return TemplateIntegration.of(
+                BodyTemplate.of(name, BodyTemplate.preset(name), Map.of("chat_id", "-100", "topic", "clusters")));
+    }
+
+    @Test
+    void discordIsNeitherSilencedNorFlooded() throws Exception {
+        assertThat(preset("discord").retryAfter(Duration.ofSeconds(2390))).hasMinutes(1);
+        assertThat(preset("discord").rejectionDelay(3)).hasMinutes(10);
     }
 }

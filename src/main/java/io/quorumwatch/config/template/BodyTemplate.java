@@ -13,9 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** A checked template, which renders valid JSON for every message. Every value is escaped for a JSON string, also in triple braces. */
 public final class BodyTemplate {
@@ -36,6 +38,12 @@ public final class BodyTemplate {
 
     /** The lines of {@code next} that are not blank, for a format in which a text cannot have line breaks. */
     public static final String NEXT_LINES = "next_lines";
+
+    /** The most items in {@link #NEXT_LINES}. */
+    public static final int MAX_LINES = 30;
+
+    /** The variables that a preset, or a copy of it, can do without. */
+    private static final Map<String, String> OPTIONAL_VARIABLES = Map.of("message_thread_id", "");
 
     static final List<String> FLAGS = List.of("resolved", "page");
     static final String VARIABLES = "variables";
@@ -80,6 +88,23 @@ public final class BodyTemplate {
         }
     }
 
+    /** The name of the preset or file. */
+    public String name() {
+        return name;
+    }
+
+    /** The names of the variables that no tag mentions. */
+    public List<String> unusedVariables() {
+        Set<String> used = TemplateTag.scan(source).stream()
+                .map(tag -> tag.lastName().replace('-', '_'))
+                .collect(Collectors.toSet());
+        return variables.keySet().stream()
+                .map(key -> key.replace('-', '_'))
+                .distinct()
+                .filter(key -> !used.contains(key))
+                .toList();
+    }
+
     /** The user's own values, such as a chat id. They may be secret. */
     public SortedMap<String, String> variables() {
         return variables;
@@ -88,7 +113,9 @@ public final class BodyTemplate {
     /** Renders a message that has all texts, escapings and flags. */
     public String render(Map<String, Object> message) {
         Map<String, Object> context = new HashMap<>(message);
-        context.put(VARIABLES, variables);
+        Map<String, String> values = new HashMap<>(OPTIONAL_VARIABLES);
+        values.putAll(variables);
+        context.put(VARIABLES, values);
         return compiled.execute(context);
     }
 

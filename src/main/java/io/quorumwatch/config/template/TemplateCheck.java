@@ -13,6 +13,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.samskivert.mustache.MustacheException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,12 @@ import java.util.stream.Stream;
 
 /** Finds the mistakes in a template when it is loaded, so that none costs a page. */
 record TemplateCheck(String name, String source, Map<String, String> variables) {
+
+    private static final int MAX_DEPTH = 16;
+    private static final int MAX_OUTPUT = 1024 * 1024;
+
+    /** No text or variable is longer before it is escaped. */
+    private static final int MAX_VALUE = 4096;
 
     private static final JsonFactory JSON = new JsonFactory();
     private static final Pattern PARTIAL = Pattern.compile("\\{\\{\\s*[><]");
@@ -39,6 +47,7 @@ record TemplateCheck(String name, String source, Map<String, String> variables) 
         if (partial.find()) {
             throw new InvalidTemplateException(lineAt(partial.start()), "partials are not supported", "a single file");
         }
+        checkLimits();
         try {
             BodyTemplate template = new BodyTemplate(name, source, variables);
             for (int present = (1 << (OPTIONAL_TEXTS.size() + FLAGS.size())) - 1; present >= 0; present--) {
@@ -59,6 +68,40 @@ record TemplateCheck(String name, String source, Map<String, String> variables) 
             Matcher parts = SYNTAX_ERROR.matcher(String.valueOf(syntax.getMessage()));
             int line = parts.matches() && parts.group(2) != null ? Integer.parseInt(parts.group(2)) : 1;
             throw new InvalidTemplateException(line, parts.group(1), "Mustache syntax");
+        }
+    }
+
+    /** Bounds the work and output of any message without rendering one. */
+    private void checkLimits() throws InvalidTemplateException {
+        Deque<TemplateTag> sections = new ArrayDeque<>();
+        long output = 0;
+        int position = 0;
+        for (TemplateTag tag : TemplateTag.scan(source)) {
+            boolean inList = sections.stream().anyMatch(TemplateTag::opensList);
+            long size = (long) tag.end() - position;
+            position = tag.end();
+            if (tag.opensSection()) {
+                sections.push(tag);
+            } else if (tag.closesSection()) {
+                sections.poll();
+            } else {
+                size += MAX_VALUE;
+            }
+            output += inList ? size * BodyTemplate.MAX_LINES : size;
+            if (inList && tag.opensList()) {
+                throw new InvalidTemplateException(
+                        lineAt(tag.start()), "a list inside a list", "one level of " + NEXT_LINES);
+            }
+            if (sections.size() > MAX_DEPTH) {
+                throw new InvalidTemplateException(
+                        lineAt(tag.start()), "sections are nested too deeply", "at most " + MAX_DEPTH + " levels");
+            }
+            if (output > MAX_OUTPUT) {
+                throw new InvalidTemplateException(
+                        lineAt(tag.start()),
+                        "the result could exceed 1 MiB",
+                        "fewer values, especially inside " + NEXT_LINES);
+            }
         }
     }
 

@@ -1,0 +1,35 @@
+package io.quorumwatch.notify;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.StringJoiner;
+
+/** Encodes names for mail headers, which must be ASCII. */
+final class MailHeaders {
+
+    /** An encoded word has at most 75 characters, which is room for 45 bytes. */
+    private static final int MAX_WORD_BYTES = 45;
+
+    private MailHeaders() {}
+
+    /** Encodes {@code "NAME" <MAILBOX>} or a bare mailbox as in RFC 2047. */
+    static String address(String address) {
+        if (StandardCharsets.US_ASCII.newEncoder().canEncode(address)) {
+            return address;
+        }
+        int endOfName = address.lastIndexOf('"');
+        CharBuffer name = CharBuffer.wrap(address, 1, endOfName);
+        StringJoiner words = new StringJoiner(" ");
+        CoderResult result;
+        do {
+            ByteBuffer word = ByteBuffer.allocate(MAX_WORD_BYTES);
+            result = StandardCharsets.UTF_8.newEncoder().encode(name, word, true);
+            words.add("=?UTF-8?B?"
+                    + StandardCharsets.US_ASCII.decode(Base64.getEncoder().encode(word.flip())) + "?=");
+        } while (result.isOverflow());
+        return words + address.substring(endOfName + 1);
+    }
+}
