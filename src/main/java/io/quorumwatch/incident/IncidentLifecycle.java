@@ -24,6 +24,7 @@ import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.BlindSpots;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartCaveats;
+import io.quorumwatch.incident.StandingChores.Action;
 import io.quorumwatch.incident.diagnosis.CauseTracker;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.summary.IncidentSummary;
@@ -65,6 +66,7 @@ public final class IncidentLifecycle {
     private final CaseFile file;
     private final ErrorBarrier barrier;
     private final IncidentConditions conditions;
+    private final StandingChores chores = new StandingChores();
     private final OutageRule notReady = new OutageRule();
     private final AgentDelay delay = new AgentDelay();
     private CauseTracker causeTracker;
@@ -256,9 +258,10 @@ public final class IncidentLifecycle {
     private @Nullable Incident next(Instant now) {
         delay.update(file.state(), readiness, agentOverloaded, now);
         List<Verdict> all = file.verdicts().firing(now);
-        withheld = all.stream().anyMatch(delay::explains);
+        withheld = all.stream().anyMatch(verdict -> delay.explains(verdict) || chores.postpones(verdict, now));
         List<Verdict> firing = all.stream()
                 .filter(verdict -> verdict.severity() != Severity.INFO && !delay.explains(verdict))
+                .filter(verdict -> !chores.postpones(verdict, now))
                 .toList();
         if (delay.explainsReadiness()) {
             notReady.postpone();
@@ -273,6 +276,20 @@ public final class IncidentLifecycle {
         file.declare(unplanned ? List.of() : windows);
         conditions.update(active, readiness.ready(), now);
         Incident before = open;
+        Action action = chores.update(
+                conditions.published(),
+                () -> before != null && readiness.ready() && !expectsConditions(before, now),
+                now);
+        if (action == Action.RESOLVE && before != null) {
+            withheld = true;
+            List<RankedCause> concluded =
+                    barrier.call(CAUSE_FINDING, () -> causeTracker.conclude(now), this::undiagnosed);
+            return resolve(before, StandingChores.ofFault(concluded), Resolution.RECOVERED, now);
+        }
+        if (action == Action.RESET_HISTORY) {
+            timer = new IncidentTimer();
+            causeTracker = new CauseTracker(file, barrier);
+        }
         Severity severity = conditions.severity();
         if (severity == null) {
             if (before == null) {
@@ -294,7 +311,7 @@ public final class IncidentLifecycle {
                         () -> ImpactRule.of(file.state(), readiness, now),
                         () -> new Impact(Impact.Service.UNKNOWN, Map.of()))
                 : before.impact();
-        timer.update(impact, file.state(), active, now);
+        timer.update(impact, file.state(), chores.timed(active), now);
         Incident current = new Incident(
                 file.plan().watched(),
                 before == null ? Incident.idOf(file.plan().watched(), now) : before.id(),
@@ -309,7 +326,7 @@ public final class IncidentLifecycle {
                 null,
                 impact,
                 timer.durations(),
-                facts(before, impact, now));
+                facts(action == Action.RESET_HISTORY ? null : before, impact, now));
         boolean changed = before != null && (differs(before, current) || advice.changed());
         open = summarized(changed ? current.in(IncidentState.CHANGED) : current);
         return before == null || changed ? open : null;
