@@ -77,7 +77,7 @@ signals:
     - {request: leader, query: "raft_applied_index && `0`"}
     # Raft can also elect for another backend (ha_storage).
     - {metrics: [vault_raft_peers, vault_raft_apply, vault_raft_rpc_appendEntries_count, vault_raft_storage_get_count], how: zero-when-present}
-    - {request: leader, query: "ha_enabled && leader_address != '' || null"}
+    - {request: leader, query: "ha_enabled && leader_address && `true` || null"}
     # While the backend fails, only the metrics show that the node has used one.
     - {metrics: [vault_barrier_get_count], how: present, zero-is-absent: true}
   storage-error: [{request: leader, equals: 500}]
