@@ -146,6 +146,8 @@ final class AlertText {
     private static String describe(RankedCause cause) {
         String about = cause.subjects().isEmpty() ? "" : " on " + String.join(", ", cause.subjects());
         return cause.cause() + about + " ("
-                + (cause.guessed() ? "guess" : cause.likelihood().word().replace('_', ' ')) + ")";
+                + (cause.guessed()
+                        ? "guess"
+                        : cause.proven() ? "proven" : cause.likelihood().word().replace('_', ' ')) + ")";
     }
 }

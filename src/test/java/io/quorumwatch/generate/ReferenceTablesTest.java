@@ -69,7 +69,9 @@ class ReferenceTablesTest {
             table.append(row(
                     "`" + key + "`",
                     meaning(rules, key),
-                    rules.severities(key),
+                    key.equals("cluster-not-ready")
+                            ? "page; [the delay depends on the evidence](../incidents.md#an-outage-always-pages)"
+                            : rules.severities(key),
                     rules.plan().availability(key) == Availability.AFFECTED ? "" : "yes",
                     switch (RestartPolicy.worsenedByRestart(rules.plan().catalogue(), key)) {
                         case ANY -> "yes";

@@ -344,7 +344,7 @@ class AlertChangesTest {
         assertThat(first.json().getJsonObject("labels").getMap())
                 .containsOnlyKeys("alertname", "watched", "severity", "audience");
         assertThat(first.json().getJsonObject("annotations").getMap())
-                .containsEntry("cause", "member-stopped on m2 (very likely)")
+                .containsEntry("cause", "member-stopped on m2 (proven)")
                 .containsEntry("next", "start m2");
         assertThat(first.json().getInstant("endsAt")).isEqualTo(first.at().plus(AlertmanagerIntegration.EXPIRY));
         world.advance(100);
