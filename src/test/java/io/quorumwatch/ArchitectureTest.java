@@ -172,6 +172,7 @@ class ArchitectureTest {
                 "RequestFailure",
                 "Texts",
                 "TlsFault",
+                "ServiceNeeds",
                 "WorsenedByRestart");
         try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {
             assertThat(CLASSES.stream()

@@ -32,7 +32,7 @@ public record Impact(
         }
     }
 
-    /** How many voters there are, how many of them are not down, and how many a quorum needs. */
+    /** How many voters there are, how many of them are not down, and how many a quorum needs; all, where service needs every one. */
     public record Voters(int total, int up, int quorum) {}
 
     public Impact {

@@ -30,6 +30,7 @@ public final class Catalogue {
      * @param javaRules the class names of the profile's Java rules
      * @param runbook the runbook sections of each file, base profile first
      * @param verboseLogs see {@link Catalogue#verboseLogs()}
+     * @param service null if the profile does not declare what service needs
      */
     public record Traits(
             Terminology terminology,
@@ -38,7 +39,8 @@ public final class Catalogue {
             List<String> javaRules,
             List<ProfileNode> runbook,
             @Nullable String verboseLogs,
-            Topology topology) {
+            Topology topology,
+            @Nullable ServiceNeeds service) {
 
         static final Traits NONE = new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null);
 
@@ -47,6 +49,18 @@ public final class Catalogue {
             metrics = Map.copyOf(metrics);
             javaRules = List.copyOf(javaRules);
             runbook = List.copyOf(runbook);
+        }
+
+        /** The traits of a profile that does not declare what service needs. */
+        public Traits(
+                Terminology terminology,
+                Set<String> capabilities,
+                Map<String, List<String>> metrics,
+                List<String> javaRules,
+                List<ProfileNode> runbook,
+                @Nullable String verboseLogs,
+                Topology topology) {
+            this(terminology, capabilities, metrics, javaRules, runbook, verboseLogs, topology, null);
         }
 
         /** The traits of a mesh. */
@@ -180,6 +194,11 @@ public final class Catalogue {
         return overrides.keySet().stream()
                 .filter(key -> !entries.containsKey(key) && Limit.ofKey(key) == null)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Nullable
+    ServiceNeeds declaredService() {
+        return traits.service();
     }
 
     public Topology topology() {

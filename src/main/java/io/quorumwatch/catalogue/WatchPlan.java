@@ -54,6 +54,7 @@ public final class WatchPlan {
     private final Thresholds thresholds;
     private final Set<ConditionSpec> judged;
     private final Duration staleAfter;
+    private final ServiceNeeds serviceNeeds;
 
     private WatchPlan(ClusterConfig cluster, Set<String> committee, Thresholds thresholds, Set<ConditionSpec> judged) {
         this.watched = cluster.name();
@@ -68,6 +69,7 @@ public final class WatchPlan {
         this.thresholds = thresholds;
         this.judged = Collections.unmodifiableSet(judged);
         this.staleAfter = staleAfter(terms.pollEvery());
+        this.serviceNeeds = resolveServiceNeeds();
     }
 
     /** The plan for the agent itself, which is judged under the name {@value ClusterConfig#AGENT}. */
@@ -323,10 +325,31 @@ public final class WatchPlan {
         return catalogue().availability(key);
     }
 
+    /** What the cluster needs to serve its clients. */
+    public ServiceNeeds serviceNeeds() {
+        return serviceNeeds;
+    }
+
+    /** A cluster that turns {@code leader-absent} or {@code quorum-lost} off has opted out of that outage, whatever its profile declares. */
+    private ServiceNeeds resolveServiceNeeds() {
+        ServiceNeeds declared = catalogue().declaredService();
+        if (declared == null || isSwitched(Condition.LEADER_ABSENT) || isSwitched(Condition.QUORUM_LOST)) {
+            return ServiceNeeds.implied(isOutage(Condition.LEADER_ABSENT), isOutage(Condition.QUORUM_LOST));
+        }
+        return declared;
+    }
+
+    private boolean isSwitched(Condition condition) {
+        return catalogue().enables(condition) != judged.contains(condition);
+    }
+
+    private boolean isOutage(Condition condition) {
+        return timing(condition) != null && availability(condition.key()) == Availability.NOT_READY;
+    }
+
     /** Whether the cluster stops serving without a leader. */
     public boolean needsLeader() {
-        return timing(Condition.LEADER_ABSENT) != null
-                && availability(Condition.LEADER_ABSENT.key()) == Availability.NOT_READY;
+        return serviceNeeds.leader();
     }
 
     /** How long an election may interrupt service without counting as an outage: the pending period of {@code leader-absent}. */
@@ -337,8 +360,7 @@ public final class WatchPlan {
 
     /** Whether the cluster stops serving without a majority. */
     public boolean needsQuorum() {
-        return timing(Condition.QUORUM_LOST) != null
-                && availability(Condition.QUORUM_LOST.key()) == Availability.NOT_READY;
+        return serviceNeeds.quorum();
     }
 
     /** The texts of conditions, with this cluster's thresholds and terms. */

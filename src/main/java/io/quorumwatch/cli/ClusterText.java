@@ -73,11 +73,15 @@ record ClusterText(PrintWriter out, Colour colour) {
     }
 
     private static String margin(JsonNode cluster) {
+        String needs = cluster.path("service_needs").asText("majority");
         if (cluster.path("quorum_lost").asBoolean()) {
-            return "quorum lost";
+            return needs.equals("primary") ? "failover is impossible" : "quorum lost";
         }
         int tolerance = cluster.path("failure_tolerance").asInt();
-        return tolerance == 0 ? "one more failure will lose quorum" : "tolerates " + Counted.of(tolerance, "failure");
+        if (tolerance > 0) {
+            return "tolerates " + Counted.of(tolerance, "failure");
+        }
+        return needs.equals("majority") ? "one more failure will lose quorum" : "tolerates no failure";
     }
 
     private static String status(JsonNode cluster) {

@@ -43,24 +43,27 @@ final class ImpactRule {
         }
         Impact.Service service = service(state.plan(), state.service(now), readiness);
         Quorum quorum = state.picture(now).quorum();
-        Impact.Voters voters = voters(quorum);
+        Impact.Voters voters = voters(state, quorum, now);
         // The last scrape of a survivor can still show the leader that it is about to lose.
         boolean doubted = mayLockOutClients(state)
                 || acceptsNoConnection(state)
-                || (voters != null && voters.up() < voters.quorum());
+                || (state.plan().needsQuorum() && voters != null && voters.up() < voters.quorum());
         return new Impact(
                 service == Impact.Service.SERVING && doubted ? Impact.Service.UNKNOWN : service,
                 members,
                 isProven(quorum) ? voters : null);
     }
 
-    /** A count says nothing while a voter is unaccounted for, or if the cluster commits in spite of it. */
-    private static Impact.@Nullable Voters voters(Quorum quorum) {
+    /** A count says nothing while a voter is unaccounted for, or if the cluster works in spite of it. */
+    private static Impact.@Nullable Voters voters(ClusterState state, Quorum quorum, Instant now) {
         Voters voters = quorum.voters();
         int up = voters.count(Presence::runs);
         boolean known = up + voters.count(Presence::isGone) == voters.total();
-        return quorum.applies() && known && !(quorum.isHeld() && up < voters.majority())
-                ? new Impact.Voters(voters.total(), up, voters.majority())
+        boolean needsAll = state.plan().serviceNeeds().everyMember();
+        int needed = needsAll ? voters.total() : voters.majority();
+        boolean works = needsAll ? state.service(now).serves() : quorum.isHeld();
+        return quorum.applies() && known && !(works && up < needed)
+                ? new Impact.Voters(voters.total(), up, needed)
                 : null;
     }
 

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -275,7 +276,10 @@ final class ClusterFamilies {
     /** None while nobody can tell: 0 would be an alarm. */
     private static void failureTolerance(FamilySamples samples, ClusterMeters cluster, Instant now) {
         Verdict margin = cluster.verdict(Condition.QUORUM_MARGIN.key(), null, now);
-        if (margin != null && margin.state() != VerdictState.UNKNOWN) {
+        OptionalInt spare = cluster.spareMembers(now);
+        if (spare.isPresent()) {
+            samples.add(spare.getAsInt(), cluster.name());
+        } else if (margin != null && margin.state() != VerdictState.UNKNOWN) {
             number(margin, Figures.FAILURE_TOLERANCE).ifPresent(value -> samples.add(value, cluster.name()));
         }
     }

@@ -14,6 +14,7 @@ import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.VerdictEntry;
 import io.quorumwatch.state.VerdictTable;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -198,6 +200,10 @@ final class ClusterMeters {
 
     Serving serving(String member, Instant now) {
         return state == null ? Serving.UNKNOWN : state.serving(member, now);
+    }
+
+    OptionalInt spareMembers(Instant now) {
+        return state == null ? OptionalInt.empty() : new Providers(state, now).spare();
     }
 
     /** How often each condition has entered each state, by the state's ordinal. */

@@ -85,7 +85,7 @@ public enum MetricNames {
     FAILURE_TOLERANCE(
             Type.GAUGE,
             "failure_tolerance",
-            "Additional member failures that the cluster can tolerate without losing quorum; 0 if quorum is already lost.",
+            "Additional member failures that the cluster can tolerate and still serve, whichever members fail; 0 if it has none to spare.",
             "watched"),
     RAFT_COMMIT_INDEX(
             Type.GAUGE,

@@ -52,10 +52,11 @@ public final class ObservedMember {
             Instant staleAt,
             Lifecycle lifecycle,
             Participation participation,
-            AddressHistory address) {
+            AddressHistory address,
+            Instant roundAfter) {
 
-        static final Successes NONE =
-                new Successes(null, null, Instant.MIN, Lifecycle.NONE, Participation.NONE, AddressHistory.NONE);
+        static final Successes NONE = new Successes(
+                null, null, Instant.MIN, Lifecycle.NONE, Participation.NONE, AddressHistory.NONE, Instant.MIN);
     }
 
     ObservedMember(MemberConfig config) {
@@ -106,12 +107,15 @@ public final class ObservedMember {
         AddressHistory address = successes.address().with(previous, reading);
         MemberReading usable = address.isShared(at) ? Readings.clusterWide(reading) : reading;
         Lifecycle lifecycle = lifecycle().with(previous, usable, reachable(at));
+        Instant roundAfter = previous != null && increase(previous, usable, Signal.ROUNDS_FINALIZED) > 0
+                ? previous.askedAt()
+                : lastRoundAfter();
         Instant staleAt = at.plus(before.plan().staleAfter()).plusMillis(1);
         return new ObservedMember(
                 config,
                 usable,
                 new Successes(
-                        usable, previous, staleAt, lifecycle, participation().with(usable), address),
+                        usable, previous, staleAt, lifecycle, participation().with(usable), address, roundAfter),
                 connectivity.with(usable),
                 checked,
                 0);
@@ -257,13 +261,20 @@ public final class ObservedMember {
 
     /** How much a counter grew between the last two successful scrapes; 0 if unknown or across a restart. */
     public double increase(Signal counter) {
-        MemberReading last = lastSuccess();
-        MemberReading previous = previousSuccess();
+        return increase(previousSuccess(), lastSuccess(), counter);
+    }
+
+    private static double increase(@Nullable MemberReading previous, @Nullable MemberReading last, Signal counter) {
         if (last == null || previous == null || last.restarted()) {
             return 0;
         }
         double increase = last.signals().get(counter) - previous.signals().get(counter);
         return increase > 0 ? increase : 0;
+    }
+
+    /** A time after which its counter shows a finalized round; {@link Instant#MIN} if it has shown none. */
+    Instant lastRoundAfter() {
+        return successes.roundAfter();
     }
 
     /** Whether the latest scrape succeeded. */

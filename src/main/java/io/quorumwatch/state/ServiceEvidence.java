@@ -7,8 +7,10 @@ import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.Service.Reason;
+import io.quorumwatch.state.picture.Leadership;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;
+import io.quorumwatch.state.picture.Vacancy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,8 +42,17 @@ final class ServiceEvidence {
         membership = cluster.membership();
     }
 
-    /** Proof is a member without any symptom and, where the system needs them, with a leader that can commit and a quorum. */
+    /** The proof of {@link #consensus()}, unless service waits for a member that it cannot do without. */
     Proof proof() {
+        return awaitsMember() ? Proof.NONE : consensus();
+    }
+
+    private boolean awaitsMember() {
+        return !new Providers(cluster, now).awaited().isEmpty();
+    }
+
+    /** Proof is a member without any symptom and, where the system needs them, with a leader that can commit and a quorum. */
+    Proof consensus() {
         Proof best = Proof.NONE;
         for (ObservedMember member : cluster.members()) {
             if (servesClients(member) && isCurrent(member) && isSound(member)) {
@@ -101,15 +112,42 @@ final class ServiceEvidence {
         return !plan.needsQuorum() || picture.quorum().commits() || picture.hasMajorityWithout(witness.name(), MISSING);
     }
 
-    /** How long proof may be missing. No election helps without a quorum, so that waits only as long as {@code quorum-lost} does. */
+    /**
+     * How long proof may be missing. No election helps without a quorum, so that waits only as long as {@code quorum-lost} does. A needed
+     * member may stay away until rounds count as stalled, which leaves time for a rolling upgrade.
+     */
     Duration allowance() {
         Duration election = plan.electionAllowance();
         Timing lost = plan.timing(Condition.QUORUM_LOST);
-        return lost != null
-                        && lost.first().compareTo(election) < 0
-                        && members().stream().filter(this::isCurrent).noneMatch(this::hasQuorum)
-                ? lost.first()
+        if (lost != null
+                && lost.first().compareTo(election) < 0
+                && members().stream().filter(this::isCurrent).noneMatch(this::hasQuorum)) {
+            return lost.first();
+        }
+        return awaitsMember() && (consensus() != Proof.NONE || electionHasJustBegun())
+                ? plan.terms().roundStallLimit()
                 : election;
+    }
+
+    /** An agent that starts while a needed member is away cannot know yet whether rounds go on, or how long they have paused. */
+    private boolean awaitsFirstRound() {
+        List<Presence> awaited = new Providers(cluster, now).awaited();
+        Instant oldest = now.minus(plan.terms().roundStallLimit());
+        return !awaited.isEmpty()
+                && awaited.stream()
+                        .allMatch(member -> member.has(Presence.Witness.NEVER_RESPONDED)
+                                && member.since() != null
+                                && member.since().isAfter(oldest))
+                && consensus() == Proof.PROVEN;
+    }
+
+    private boolean electionHasJustBegun() {
+        Vacancy vacancy = cluster.picture(now).leadership().vacancy();
+        return vacancy != null && now.isBefore(vacancy.since().plus(plan.electionAllowance()));
+    }
+
+    private boolean isLockFree() {
+        return cluster.picture(now).leadership().has(Leadership.Sign.LOCK_FREE);
     }
 
     private boolean leaderMayBeUnseen() {
@@ -120,7 +158,7 @@ final class ServiceEvidence {
     }
 
     boolean lacksLeader() {
-        return !leaderMayBeUnseen()
+        return (isLockFree() || !leaderMayBeUnseen())
                 && cluster.claimants().stream()
                         .allMatch(leader -> history(leader).tenure().isOnProbation());
     }
@@ -131,14 +169,18 @@ final class ServiceEvidence {
                         cluster.serving(member.name(), now).serves() || (member.loadBalanced() && isCurrent(member)));
     }
 
-    /** Why there is no proof. It is an outage only if the members that the agent cannot see are too few to serve. */
+    /** Why there is no proof. It is an outage only if the members that the agent cannot see are too few to serve, or cannot lead. */
     Reason reason() {
         List<ObservedMember> members = members();
-        long unseen = membership.votes()
-                - membership.voters().size()
-                + members.stream().filter(this::isUnseen).count();
-        if (members.isEmpty() || unseen >= (plan.needsQuorum() ? membership.majority() : 1)) {
+        List<String> unseen = members.stream()
+                .filter(this::isUnseen)
+                .map(ObservedMember::name)
+                .toList();
+        if (members.isEmpty() || (!isLockFree() && cluster.picture(now).couldServe(unseen, plan.serviceNeeds()))) {
             return Reason.CANNOT_SEE;
+        }
+        if (awaitsFirstRound()) {
+            return Reason.UNCONFIRMED;
         }
         if (!cluster.hasServed()
                 && members.stream().anyMatch(member -> history(member).serving().reason() == Serving.Reason.STARTING)) {

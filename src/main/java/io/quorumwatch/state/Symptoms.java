@@ -86,9 +86,7 @@ final class Symptoms {
             return false;
         }
         if (signals.isTrue(Signal.LEADS)) {
-            return plan.needsQuorum()
-                    && picture.links().reportOf(member.name()).count() + 1
-                            < cluster.membership().majority();
+            return plan.needsQuorum() && picture.isInMinority(member.name());
         }
         ObservedMember leader = cluster.soleLeader(now);
         return leader == null

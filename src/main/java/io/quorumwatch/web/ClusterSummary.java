@@ -10,11 +10,13 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.MemberSnapshot;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.BlindSpots;
+import io.quorumwatch.state.Providers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +63,17 @@ public final class ClusterSummary {
                         cluster.state().membership().unwatched().size())
                 .put("removed", new JsonArray(cluster.state().membership().removed()))
                 .put("quorum_lost", findings.stream().anyMatch(ClusterSummary::isQuorumLoss))
-                .put("failure_tolerance", cluster.figure(Condition.QUORUM_MARGIN, Figures.FAILURE_TOLERANCE));
+                .put(
+                        "service_needs",
+                        cluster.state().plan().serviceNeeds().kind().word())
+                .put("failure_tolerance", failureTolerance(cluster));
+    }
+
+    private static @Nullable Object failureTolerance(ClusterSnapshot cluster) {
+        OptionalInt spare = new Providers(cluster.state(), cluster.at()).spare();
+        return spare.isPresent()
+                ? spare.getAsInt()
+                : cluster.figure(Condition.QUORUM_MARGIN, Figures.FAILURE_TOLERANCE);
     }
 
     /** The counts of a cluster that no live agent reports. The plan is null if only other agents have it configured. */

@@ -1,6 +1,7 @@
 # Consul servers. Tested with Consul 1.7.3.
 
 extends: raft
+service: {needs: majority}
 topology: leader
 # Readiness: a server is usable while requests through it reach a working leader, even if its own log lags.
 capabilities: [forwards-to-leader]

@@ -1,6 +1,7 @@
 # etcd 3.4 to 3.7.
 
 extends: raft
+service: {needs: majority}
 version: {minimum: 3.4.0, metric: etcd_server_version, label: server_version}
 capabilities: [membership-list, directed-links]
 # Declares the API probes, and falls back to metrics where they are unavailable.

@@ -1,5 +1,7 @@
 # The chains of an OP Stack dependency set, and the messages between them. Each member is the JSON-RPC endpoint of an execution node.
 extends: base
+# Nodes of different chains cannot stand in for each other, so no role is counted.
+service: {needs: any-member, roles: []}
 pages: {format: answers, path: /, patience: 3s}
 poll-every: 2s
 terminology: {cluster: dependency set, member: node, index: block number}

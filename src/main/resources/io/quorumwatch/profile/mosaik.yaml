@@ -4,6 +4,7 @@
 # labels `network` and `group`. The documented name stands first: where it is there, it says directly what else has to be concluded.
 
 extends: raft
+service: {needs: majority}
 terminology: {cluster: committee, link: bond, index: committed index}
 
 roles: {all: [committee, observer], default: committee, voters: [committee], in-group: [committee]}

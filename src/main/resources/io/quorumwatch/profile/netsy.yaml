@@ -4,6 +4,8 @@
 # Role-specific series exist only while the node has the role, and counters with labels appear with their first increment.
 
 extends: raft
+# Without Replicas, the Primary writes synchronously to object storage. Only a failover needs a majority.
+service: {needs: primary}
 terminology: {member: node, leader: Primary, follower: Replica, link: replication stream, index: committed revision}
 
 roles: {all: [node], default: node, voters: [node], in-group: [node]}

@@ -1,6 +1,7 @@
 # Nomad servers. Tested with Nomad 1.11.3.
 
 extends: raft
+service: {needs: majority}
 topology: leader
 # Readiness: a server is usable while requests through it reach a working leader, even if its own log lags.
 capabilities: [forwards-to-leader]

@@ -1,6 +1,7 @@
 # PostgreSQL under Patroni, read through Patroni's REST API. Tested with Patroni 4.1.5 and PostgreSQL 15.
 
 extends: raft
+service: {needs: primary}
 topology: external
 # Readiness: a primary is usable while it commits and a replica while it answers reads, with or without Patroni.
 capabilities: [read-replicas]
@@ -95,6 +96,8 @@ signals:
   failsafe: [{request: status, field: /failsafe_mode_is_active, missing: 0}]
   locked: [{request: status, field: /cluster_unlocked, equals: false, missing: 1}]
   dcs-last-seen: [{request: status, field: /dcs_last_seen}]
+  # A primary keeps running without the lock while the cluster is paused or in failsafe mode.
+  lock-free-at: [{request: status, query: "(cluster_unlocked && !pause && !failsafe_mode_is_active && dcs_last_seen) || `0`"}]
   paused: [{request: status, field: /pause, missing: 0}]
   paused-primary: [{request: status, field: /pause, missing: 0, only-when-leading: true, by-one-member: true}]
   synchronous:
@@ -260,7 +263,8 @@ rules:
     concern: raft
     value: {unchanged: replayed-position}
     above: 5s
-    when: [can-lead, {value: {difference: [commit-index, replayed-position]}, above: 0}]
+    # The WAL of a primary that died can end inside a record, which is never replayed.
+    when: [can-lead, locked, {value: {difference: [commit-index, replayed-position]}, above: 0}]
     # Longer than the default max_standby_streaming_delay, after which PostgreSQL cancels the blocking queries itself.
     for: {warning: 40s, clear-after: 5s}
     blind-spot: none

@@ -1,6 +1,7 @@
 # Vault with integrated Raft storage, or with a storage backend that elects the active node. Tested with Vault 2.0.1.
 
 extends: raft
+service: {needs: majority}
 topology: leader
 # Readiness: an unsealed node is usable while requests through it reach a working leader, even if its own log lags.
 # Despite its name, raft_committed_index is the last entry in the node's log.

@@ -1,5 +1,6 @@
 # zipnet: a mosaik committee that finalizes rounds. Parameters are zipnet's own names in lower case (ROUND_PERIOD: round-period).
 extends: mosaik
+service: {needs: every-member, roles: [committee, aggregator]}
 
 roles: {all: [committee, aggregator, client], default: committee, voters: [committee], in-group: [committee]}
 

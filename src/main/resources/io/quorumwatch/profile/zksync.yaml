@@ -1,5 +1,6 @@
 # The main node and external nodes of a zksync chain, read through their health check port (3081 by default on external nodes).
 extends: base
+service: {needs: any-member}
 # A node runs all its checks for each request, and gives a stuck one up after 3 s.
 pages: {format: health, path: /health, patience: 5s}
 poll-every: 10s

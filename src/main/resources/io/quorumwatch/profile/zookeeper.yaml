@@ -1,6 +1,7 @@
 # A ZooKeeper ensemble, read through its AdminServer. Tested with ZooKeeper 3.9.4.
 
 extends: raft
+service: {needs: majority}
 topology: leader
 terminology: {cluster: ensemble, member: server, index: zxid}
 deriver: {name: zookeeper}

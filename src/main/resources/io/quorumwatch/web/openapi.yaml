@@ -921,7 +921,7 @@ components:
             summary: {type: string}
             voters:
               type: [object, "null"]
-              description: How many voters there are, how many are not down, and how many a quorum needs. Null if that is not known.
+              description: How many voters there are, how many are not down, and how many a quorum needs (all, where service needs every one). Null if that is not known.
               properties: {total: {type: integer}, up: {type: integer}, quorum: {type: integer}}
         summary: {type: string, description: "The impact, the facts and a proven cause in a few sentences, as in notifications. HTTP API and webhooks only."}
         durations:
@@ -1027,6 +1027,7 @@ components:
         unwatched_voters: {type: integer, description: Listed voters that are not configured.}
         removed: {type: array, items: {type: string}, description: Configured members that the cluster no longer lists.}
         quorum_lost: {type: boolean, description: Whether no connected group of voters has a majority.}
+        service_needs: {type: string, enum: [majority, every-member, primary, any-member], description: What the cluster needs to serve.}
         failure_tolerance: {type: [integer, "null"], description: Number of further member failures that the cluster tolerates.}
         serving: {type: object, description: Each member's serving state., additionalProperties: {$ref: "#/components/schemas/Serving"}}
         stale: {type: boolean, description: "Whether no agent has current data, so that the counts are unknown."}
@@ -1049,6 +1050,7 @@ components:
         unwatched_voters: {type: integer}
         removed: {type: array, items: {type: string}}
         quorum_lost: {type: boolean}
+        service_needs: {type: string, enum: [majority, every-member, primary, any-member], description: What the cluster needs to serve.}
         failure_tolerance: {type: [integer, "null"]}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
         serving: {type: object, additionalProperties: {$ref: "#/components/schemas/Serving"}}
@@ -1124,7 +1126,7 @@ components:
         reason:
           enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated,
                  ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member, reserved,
-                 unstable, already-failing, no-successor, needed-to-commit, setting-unknown, may-be-running, recommended]
+                 unstable, already-failing, no-successor, needed-to-commit, setting-unknown, may-be-running, recommended, last-serving]
         message: {type: string, description: "The reason in plain language, followed by the warnings or the next step."}
         causes_outage: {type: boolean, description: Whether the approved restart stops a service that clients still use.}
         next_step: {type: string, description: "For a refusal, the incident's step that ends the fault."}

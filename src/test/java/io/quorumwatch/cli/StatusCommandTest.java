@@ -114,6 +114,13 @@ class StatusCommandTest {
                                 cluster("kv", "not_ready", 1)
                                         .put("failure_tolerance", 0)
                                         .put("quorum_lost", true),
+                                cluster("zip", "ready", 4)
+                                        .put("failure_tolerance", 0)
+                                        .put("service_needs", "every-member"),
+                                cluster("shop", "affected", 1)
+                                        .put("failure_tolerance", 0)
+                                        .put("quorum_lost", true)
+                                        .put("service_needs", "primary"),
                                 cluster("era", "ready", 1)));
         Ended ended = ask();
         assertThat(ended.outLines())
@@ -122,6 +129,8 @@ class StatusCommandTest {
                         "  READY  acme  4 of 4 members up, leader m1, tolerates 1 failure",
                         "  AFFECTED  lab  2 of 4 members up, leaders n1 and n2, one more failure will lose quorum",
                         "  NOT READY  kv  1 of 4 members up, quorum lost",
+                        "  READY  zip  4 of 4 members up, tolerates no failure",
+                        "  AFFECTED  shop  1 of 4 members up, failover is impossible",
                         "  READY  era  1 of 4 members up");
         assertThat(ended.code()).isZero();
     }

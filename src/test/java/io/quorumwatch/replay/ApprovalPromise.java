@@ -7,6 +7,7 @@ import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Providers;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -49,7 +50,12 @@ public final class ApprovalPromise {
                 voters.stream().filter(ObservedMember::up).toList();
         Instant now = state.reading().answeredAt();
         String scraped = state.reading().member();
-        if (!state.service(now).serves() && state.membership().voters().contains(scraped)) {
+        // Where every member is needed, the restart of the one that fails is what restores service.
+        boolean awaited = new Providers(state, now)
+                .awaited().stream().anyMatch(each -> each.member().equals(scraped));
+        if (!state.service(now).serves()
+                && !awaited
+                && state.membership().voters().contains(scraped)) {
             assertThat(advice.apply(scraped).reason()).as(scraped).isNotIn(Reason.TOLERATED, Reason.ALREADY_FAILING);
         }
         for (ObservedMember leader : responding) {

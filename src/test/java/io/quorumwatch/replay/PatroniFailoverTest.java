@@ -3,6 +3,7 @@ package io.quorumwatch.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
@@ -10,6 +11,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
+import io.quorumwatch.time.Instants;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restarts of the primary, on made-up responses that follow the timeline of a rollout on Kubernetes. */
 class PatroniFailoverTest {
@@ -27,6 +31,8 @@ class PatroniFailoverTest {
     private static final String STARTING = "'state': 'starting', 'role': 'replica'";
 
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private Instant dcsLostAt = Instant.MAX;
+    private ScrapeFailure failure = ScrapeFailure.REFUSED;
     private final VirtualWatch watch = new VirtualWatch(
             CustomProfiles.cluster(
                     "extends: patroni",
@@ -58,6 +64,21 @@ class PatroniFailoverTest {
                 .doesNotContain("split-brain", "member-never-joined");
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, false, NOT_SERVING", "false, false, UNKNOWN", "true, true, UNKNOWN"})
+    void onlyAnUnpausedReplicaThatReachesTheDcsProvesThatThereIsNoPrimary(
+            boolean reachesDcs, boolean paused, Impact.Service expected) {
+        run(21, PRIMARY, REPLICA, "a");
+        failure = ScrapeFailure.TIMEOUT;
+        dcsLostAt = reachesDcs ? Instant.MAX : now;
+        run(40, null, REPLICA + ", 'cluster_unlocked': true, 'pause': " + paused, "");
+
+        assertThat(watch.incidents())
+                .last()
+                .extracting(incident -> incident.impact().service())
+                .isEqualTo(expected);
+    }
+
     private void failOver() {
         run(21, PRIMARY, REPLICA, "a");
         run(2, null, REPLICA, "a");
@@ -78,7 +99,7 @@ class PatroniFailoverTest {
 
     private void scrape(String node, @Nullable String status, String lockHolder) {
         if (status == null) {
-            watch.look(RecordedLooks.of(1, now, now, node, ScrapeFailure.REFUSED, 0, "", false, null, Map.of()));
+            watch.look(RecordedLooks.of(1, now, now, node, failure, 0, "", false, null, Map.of()));
             return;
         }
         Map<String, JsonResponse> responses = Map.of(
@@ -86,7 +107,7 @@ class PatroniFailoverTest {
                         json(
                                 200,
                                 status + ", 'patroni': {'name': '" + node + "'}, 'dcs_last_seen': "
-                                        + now.getEpochSecond()),
+                                        + Instants.earlier(now, dcsLostAt).getEpochSecond()),
                 "lock", json(node.equals(lockHolder) ? 200 : 503, ""),
                 "config", json(200, "'ttl': 30"),
                 "liveness", json(200, ""));

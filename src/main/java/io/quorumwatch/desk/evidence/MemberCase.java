@@ -148,7 +148,7 @@ public final class MemberCase {
 
     /** Whether the latest scrape proved that no process listens. */
     public boolean gone() {
-        return observed().stopped();
+        return presence().has(Presence.Witness.REFUSES);
     }
 
     /** Whether it logged during an outage and then timed out again. A process that resumes logs before it responds. */

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Reachability;
 import io.quorumwatch.state.Serving;
 import java.time.Duration;
@@ -66,7 +67,7 @@ public record Contribution(
                                 : Kind.FAULTY;
                     case STARTING, STALLED -> Kind.FAULTY;
                     case DOWN -> isGone(state, member, quorum, now) ? Kind.ABSENT : Kind.UNKNOWN;
-                    case CUT_OFF -> state.service(now).serves() ? Kind.ABSENT : Kind.WAITS;
+                    case CUT_OFF -> new Providers(state, now).consensusWorks() ? Kind.ABSENT : Kind.WAITS;
                     case NO_LEADER -> Kind.WAITS;
                     case UNKNOWN -> hasNeverJoined(state, member, now) ? Kind.ABSENT : Kind.UNKNOWN;
                 };

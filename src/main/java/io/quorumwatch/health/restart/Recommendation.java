@@ -8,6 +8,7 @@ import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.picture.Change;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +93,7 @@ final class Recommendation {
         }
         boolean mayFlap =
                 (quorum.isUnstable(target) || !target.up()) && now.isBefore(quorum.targetFailureConfirmedAt());
-        return !mayFlap && state.service(now).serves() && isMajority(quorum.reliable().stream());
+        return !mayFlap && new Providers(state, now).consensusWorks() && isMajority(quorum.reliable().stream());
     }
 
     private boolean isMajority(Stream<ObservedMember> staying) {

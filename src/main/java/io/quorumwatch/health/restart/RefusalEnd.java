@@ -27,6 +27,7 @@ final class RefusalEnd {
             Reason.NOT_SERVING,
             Reason.NO_SINGLE_LEADER,
             Reason.MAJORITY_AT_RISK,
+            Reason.LAST_SERVING,
             Reason.CERTIFICATE_EXPIRED);
 
     private RefusalEnd() {}
@@ -42,6 +43,7 @@ final class RefusalEnd {
             case MAJORITY_AT_RISK ->
                 "This ends when enough other voters are known to serve: restore or add one, or plan for an interruption.";
             case NOT_SERVING -> "This ends when service is confirmed again" + see(plan);
+            case LAST_SERVING -> "This ends when another one serves: restore one, or plan for an interruption.";
             case CERTIFICATE_EXPIRED ->
                 "This ends when the member presents a valid one. If that takes a restart, renew the certificates of all members before it.";
             case NO_SUCCESSOR,

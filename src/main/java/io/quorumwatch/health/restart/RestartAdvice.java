@@ -69,7 +69,8 @@ public record RestartAdvice(
         NEEDED_TO_COMMIT(false),
         SETTING_UNKNOWN(false),
         MAY_BE_RUNNING(false),
-        RECOMMENDED(true);
+        RECOMMENDED(true),
+        LAST_SERVING(false);
 
         private final boolean safe;
 

@@ -9,6 +9,7 @@ import io.quorumwatch.health.MemberState;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Reachability;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class RestartCheck {
     private final RestartConditions conditions;
     private final ObservedMember target;
     private final RestartQuorum quorum;
+    private final Providers providers;
     private final RestartPolicy policy;
     private final Recommendation recommendation;
     private final Repairs repairs;
@@ -56,6 +58,7 @@ final class RestartCheck {
         target = member;
         conditions = new RestartConditions(state.plan(), verdicts, now);
         quorum = new RestartQuorum(state, conditions, member, now);
+        providers = new Providers(state, now);
         policy = RestartPolicy.of(state.plan().catalogue());
         recommendation = new Recommendation(causes, state, member, quorum, now);
         repairs = new Repairs(state, member, quorum, conditions, now);
@@ -65,7 +68,7 @@ final class RestartCheck {
 
     RestartAdvice advise(Instant notBefore) {
         if (state.membership().votes() == 0 && quorum.replicas().isEmpty()) {
-            return checkProfile().orElseGet(this::nonVoter);
+            return checkProfile().or(() -> checkLastServing(notBefore)).orElseGet(this::nonVoter);
         }
         return refuse(Reason.NOT_LOOKED_YET, voters(voter -> voter.latest() == null))
                 .or(this::checkAddress)
@@ -73,12 +76,32 @@ final class RestartCheck {
                 .or(() -> refuse(Reason.STALE, voters(voter -> isStale(voter, notBefore))))
                 .or(this::checkDcs)
                 .or(this::checkProfile)
+                .or(() -> checkLastServing(notBefore))
                 .or(this::checkRepair)
                 .or(this::checkSuccession)
                 .or(() -> checkHealth()
                         .map(advice ->
                                 advice.safe() ? advice : checkRecommendation().orElse(advice)))
                 .orElseGet(() -> advice(Reason.TOLERATED, List.of()));
+    }
+
+    /** Where any one member is enough, another one must be proven to serve, unless this one fails anyway or has no peer to wait for. */
+    private Optional<RestartAdvice> checkLastServing(Instant notBefore) {
+        if (!state.plan().serviceNeeds().anyMember()
+                || !providers.all().contains(target)
+                || providers.isIndispensable(target)
+                || state.serving(target.name(), now).fails()) {
+            return Optional.empty();
+        }
+        List<ObservedMember> others = providers.serving().stream()
+                .filter(member -> !member.equals(target))
+                .toList();
+        if (others.stream().anyMatch(member -> !isStale(member, notBefore))) {
+            return Optional.empty();
+        }
+        return refuse(Reason.NOT_LOOKED_YET, names(providers.all(), member -> member.latest() == null))
+                .or(() -> refuse(Reason.STALE, names(others, member -> true)))
+                .or(() -> refuse(Reason.LAST_SERVING, target.up() ? List.of(target.name()) : List.of()));
     }
 
     private Optional<RestartAdvice> checkHealth() {
@@ -120,6 +143,7 @@ final class RestartCheck {
                     NO_SUCCESSOR,
                     NEEDED_TO_COMMIT,
                     SETTING_UNKNOWN -> advice.explanation() + " Deal with that first.";
+            case LAST_SERVING -> "No other member is known to serve. Restore one first, or plan for an interruption.";
             case MAY_BE_RUNNING ->
                 "The cluster may still count on it. First check its process; if it is stopped, starting it is safe.";
             default -> {
@@ -254,7 +278,7 @@ final class RestartCheck {
     /** Open connections outlast an expired certificate, but not the restart that replaces it. */
     private boolean causesOutage() {
         return repairsOutage()
-                || (declaredWarnings().anyMatch(RestartPolicy.Warning::outage)
+                || ((providers.isIndispensable(target) || declaredWarnings().anyMatch(RestartPolicy.Warning::outage))
                         && !state.service(now).fails()
                         && !conditions.roundsAreStalled());
     }
@@ -291,7 +315,7 @@ final class RestartCheck {
     /** It comes last, because the other reasons name the member or condition at fault. */
     private Optional<RestartAdvice> checkService() {
         return Optional.ofNullable(state.service(now).reason())
-                .filter(reason -> quorum.mayVote(target))
+                .filter(reason -> quorum.mayVote(target) && !providers.allowRestartOf(target.name()))
                 .map(reason -> advice(
                         Reason.NOT_SERVING,
                         List.of(),
@@ -353,6 +377,9 @@ final class RestartCheck {
         if (!quorum.mayVote(target)) {
             return Optional.of(nonVoter());
         }
+        if (providers.spare().orElse(0) > 0) {
+            return Optional.of(advice(Reason.TOLERATED, List.of(), "Another member keeps serving, and one is enough."));
+        }
         List<String> leaders = leaders();
         if (leaders.size() != 1) {
             return Optional.of(advice(Reason.NO_SINGLE_LEADER, leaders.isEmpty() ? voters(voter -> true) : leaders));
@@ -398,23 +425,29 @@ final class RestartCheck {
                 && (target.reachability(now) != Reachability.REFUSED
                         || state.picture(now).presence(target.name()).runs());
         boolean causesOutage = stopsProcess && causesOutage();
-        Number evaluated = conditions.failureTolerance();
-        long tolerance = evaluated != null
-                ? evaluated.longValue()
-                : Math.max(0, voters(ObservedMember::up).size() - quorum.majority());
         return new RestartAdvice(
                 reason.isSafe(),
                 reason,
                 quorum.votes(),
                 quorum.majority(),
                 quorum.remaining(),
-                tolerance,
+                tolerance(),
                 leaders().contains(target.name()),
                 blocking,
                 explanation,
                 stopsProcess ? warnings(causesOutage) : List.of(),
                 causesOutage,
                 RefusalEnd.nextStep(reason, causes));
+    }
+
+    private long tolerance() {
+        if (!providers.all().isEmpty()) {
+            return providers.spare().orElse(0);
+        }
+        Number evaluated = conditions.failureTolerance();
+        return evaluated != null
+                ? evaluated.longValue()
+                : Math.max(0, voters(ObservedMember::up).size() - quorum.majority());
     }
 
     private List<String> voters(Predicate<ObservedMember> filter) {

@@ -57,7 +57,8 @@ public record RestartFacts(
 
     private static boolean isPassing(ClusterSnapshot cluster, RestartAdvice advice, Instant now) {
         return switch (advice.reason()) {
-            case NOT_LOOKED_YET, STALE, NOT_CAUGHT_UP, UNKNOWN, NO_SINGLE_LEADER, UNSTABLE, NOT_SERVING -> true;
+            case NOT_LOOKED_YET, STALE, NOT_CAUGHT_UP, UNKNOWN, NO_SINGLE_LEADER, UNSTABLE, NOT_SERVING, LAST_SERVING ->
+                true;
             case CONDITION_TRUE ->
                 cluster.verdicts().stream()
                         .filter(each -> each.firing() && advice.blocking().contains(each.condition()))

@@ -34,6 +34,7 @@ final class RestartText {
     String explain(Reason reason, List<String> blocking) {
         String names = String.join(", ", blocking);
         String needs = "; quorum needs " + quorum.majority() + ".";
+        boolean pauses = state.plan().serviceNeeds().everyMember();
         return switch (reason) {
             case NOT_LOOKED_YET -> "Not scraped yet: " + names + ".";
             case STALE -> each(blocking, this::staleness);
@@ -54,8 +55,13 @@ final class RestartText {
                                 ? "failed to start"
                                 : state.serving(target.name(), now).label())
                         + "), and " + quorum.remaining() + " of "
-                        + quorum.votes() + " voters serve without it" + needs;
-            case TOLERATED -> quorum.remaining() + " of " + quorum.votes() + " voters keep serving" + needs;
+                        + quorum.votes() + (pauses ? " voters stay up without it" : " voters serve without it") + needs;
+            case TOLERATED ->
+                quorum.remaining() + " of " + quorum.votes() + (pauses ? " voters stay up" : " voters keep serving")
+                        + needs;
+            case LAST_SERVING ->
+                render("No other {term:member} is known to serve, so service would stop without ") + target.name()
+                        + ".";
             case AMBIGUOUS_ADDRESS ->
                 "The address of " + names
                         + " is a load balancer or is shared by two configured members. Give each member its own address.";

@@ -59,6 +59,7 @@ record Preconditions(CaseFile file, Instant now) {
 
     private boolean hasHealthyMajorityWithout(MemberCase target) {
         List<MemberCase> healthy = healthyPeers(target);
+        List<String> names = healthy.stream().map(MemberCase::name).toList();
         List<String> leaders = file.leaders();
         long leading =
                 healthy.stream().filter(voter -> leaders.contains(voter.name())).count();
@@ -67,10 +68,7 @@ record Preconditions(CaseFile file, Instant now) {
                         && leaders.equals(List.of(target.name()))
                         && healthy.stream().noneMatch(voter -> Boolean.FALSE.equals(voter.linkedTo(target))));
         return led
-                && healthy.size()
-                        >= Math.max(
-                                file.majority(),
-                                file.picture().quorum().voters().configuredMajority())
+                && file.picture().quorum().voters().areCertainMajority(voter -> names.contains(voter.member()))
                 && HISTORY_IN_DOUBT.stream()
                         .allMatch(
                                 condition -> file.verdicts().symptoms(condition).isEmpty())

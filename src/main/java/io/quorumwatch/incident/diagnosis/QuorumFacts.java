@@ -4,6 +4,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;
 import io.quorumwatch.state.picture.Quorum;
@@ -11,35 +12,40 @@ import io.quorumwatch.state.picture.Voters;
 import java.time.Instant;
 import java.util.List;
 
-/** What it takes to restore a quorum that stopped voters have cost. */
+/** What it takes to restore the quorum or the service that stopped members have cost. */
 final class QuorumFacts {
 
     private QuorumFacts() {}
 
-    /** Adds the detail {@code needed}, which names the voters to start, if the step's member is among them. */
+    /** Adds the detail {@code needed} or {@code all_needed}, which names the members to start, if the step's member is among them. */
     static Step withNeededVoters(Step step, CaseFile file, Instant now) {
+        if (file.plan().serviceNeeds().everyMember()) {
+            List<String> all = stopped(new Providers(file.state(), now).awaited());
+            return all.size() > 1 && all.contains(step.member())
+                    ? step.with("all_needed", choice(all.size(), all))
+                    : step;
+        }
         Picture picture = file.state().picture(now);
         Quorum quorum = picture.quorum();
         Voters voters = quorum.voters();
         if (!quorum.applies() || voters.total() < 2 || (quorum.isHeld() && quorum.isShortByCount())) {
             return step;
         }
-        List<Presence> missing = picture.group().stream()
-                .filter(member -> file.state().membership().voters().contains(member.member()))
-                .filter(member -> !member.runs() && member.since() != null)
-                .toList();
-        List<String> stopped = missing.stream()
+        List<String> stopped = stopped(voters.configured());
+        // A voter that only the agent cannot reach still votes.
+        boolean lost = !voters.haveMajorityWithout(Presence::hasEnded) || file.stands(Condition.QUORUM_LOST);
+        int needed = voters.shortfallWithout(voter -> !voter.runs() && voter.since() != null);
+        return lost && needed > 0 && needed <= stopped.size() && stopped.contains(step.member())
+                ? step.with("needed", choice(needed, stopped))
+                : step;
+    }
+
+    private static List<String> stopped(List<Presence> members) {
+        return members.stream()
                 .filter(Presence::hasEnded)
                 .map(Presence::member)
                 .sorted()
                 .toList();
-        int spare = voters.total() - voters.majority();
-        // A voter that only the agent cannot reach still votes.
-        boolean lost = stopped.size() > spare || file.stands(Condition.QUORUM_LOST);
-        int needed = missing.size() - spare;
-        return lost && needed > 0 && needed <= stopped.size() && stopped.contains(step.member())
-                ? step.with("needed", choice(needed, stopped))
-                : step;
     }
 
     private static String choice(int needed, List<String> stopped) {

@@ -3,13 +3,14 @@ package io.quorumwatch.incident.summary;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Prose;
+import io.quorumwatch.catalogue.ServiceNeeds;
 import io.quorumwatch.state.Serving;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** The parts of an {@link IncidentSummary} that state its impact. */
-record ImpactText(Impact impact) {
+record ImpactText(Impact impact, ServiceNeeds.Kind needs) {
 
     /** Says how close the cluster is to losing its quorum; empty if it has a margin, or if that is not known. */
     String quorum() {
@@ -19,7 +20,12 @@ record ImpactText(Impact impact) {
         }
         String count = voters.up() + " of " + voters.total() + (voters.up() == 1 ? " voters is up" : " voters are up");
         if (voters.up() < voters.quorum()) {
-            return count + ", so there is no quorum.";
+            return count
+                    + switch (needs) {
+                        case MAJORITY -> ", so there is no quorum.";
+                        case EVERY_MEMBER -> ", and service needs all of them.";
+                        case PRIMARY, ANY_MEMBER -> ", so failover is impossible.";
+                    };
         }
         return voters.up() == voters.quorum() && impact.service() == Service.SERVING
                 ? count + ", so one more failure would lose quorum."

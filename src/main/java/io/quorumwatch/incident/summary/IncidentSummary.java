@@ -11,6 +11,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ServiceNeeds;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
@@ -224,7 +225,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                         facts.absences(explained),
                         facts.links(explained),
                         Stream.of(
-                                impact == null ? "" : new ImpactText(impact).members(named),
+                                impact == null ? "" : impactText(impact).members(named),
                                 voters().isEmpty() || service() == Service.SERVING ? facts.leadership() : ""))
                 .flatMap(clauses -> clauses)
                 .filter(clause -> !clause.isEmpty())
@@ -281,9 +282,15 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         return unstated ? Prose.sentence(describe(Condition.QUORUM_MARGIN.key(), symptoms())) : voters;
     }
 
+    private ImpactText impactText(Impact impact) {
+        return new ImpactText(
+                impact,
+                plan == null ? ServiceNeeds.Kind.MAJORITY : plan.serviceNeeds().kind());
+    }
+
     private String voters() {
         Impact impact = incident.impact();
-        return impact == null ? "" : new ImpactText(impact).quorum();
+        return impact == null ? "" : impactText(impact).quorum();
     }
 
     /** The agent's own incidents have no impact, and their conditions are their causes. */

@@ -61,7 +61,7 @@ final class CatalogueParser {
 
     CatalogueParser(Layers layers, Set<String> roles, Set<String> groupRoles) {
         this.layers = layers;
-        this.traits = TraitsParser.parse(layers);
+        this.traits = TraitsParser.parse(layers, roles, groupRoles);
         this.rules = new RuleParser(layers, limits.keySet(), roles, groupRoles);
     }
 

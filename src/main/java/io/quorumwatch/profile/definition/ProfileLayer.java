@@ -25,6 +25,7 @@ public record ProfileLayer(
                 "requests",
                 "peers",
                 "topology",
+                "service",
                 "checks",
                 "version",
                 "setup-hints",

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Parses the terminology, capabilities, Java rules and runbook sections of a profile. */
@@ -17,7 +18,7 @@ final class TraitsParser {
 
     private TraitsParser() {}
 
-    static Catalogue.Traits parse(Layers layers) {
+    static Catalogue.Traits parse(Layers layers, Set<String> roles, Set<String> groupRoles) {
         return new Catalogue.Traits(
                 terminology(layers),
                 layers.all("capabilities")
@@ -31,7 +32,8 @@ final class TraitsParser {
                         .toList(),
                 layers.files().stream().flatMap(file -> file.runbook().stream()).toList(),
                 layers.last("verbose-logs").isAbsent() ? null : line(layers.last("verbose-logs")),
-                topology(layers));
+                topology(layers),
+                ServiceParser.parse(layers, roles, groupRoles));
     }
 
     static Topology topology(Layers layers) {

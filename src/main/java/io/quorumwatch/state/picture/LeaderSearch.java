@@ -34,6 +34,8 @@ record LeaderSearch(
             since = ledSince(leaders);
         } else if ((shows && quorum.blindSpot() == null) || followsUnwatched()) {
             kind = Kind.HIDDEN;
+        } else if (evidence.contains(Sign.LOCK_FREE)) {
+            kind = Kind.NONE;
         } else {
             doubt = doubt(shows, evidence.contains(Sign.RULED_OUT), started);
             kind = doubt == null ? Kind.NONE : Kind.UNKNOWN;
@@ -80,7 +82,18 @@ record LeaderSearch(
         if (quorum.voters().count(leaderless) > 0 && !quorum.voters().haveMajorityWithout(leaderless)) {
             evidence.add(Sign.RULED_OUT);
         }
+        if (leaders.isEmpty() && !evidence.contains(Sign.HEARD) && !signs.advances(now) && isLockFree()) {
+            evidence.add(Sign.LOCK_FREE);
+        }
         return evidence;
+    }
+
+    /** A database can outlive the process that holds its lock, so a member that still passes a client check may lead. */
+    private boolean isLockFree() {
+        String witness = signs.lockWitness();
+        return witness != null
+                && presences.of(witness).responds()
+                && presences.group().stream().noneMatch(member -> member.kind() == Presence.Kind.HIDDEN);
     }
 
     /** Whether a member that is linked to a majority follows a leader that is not configured. */

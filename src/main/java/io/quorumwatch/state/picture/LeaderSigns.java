@@ -1,5 +1,6 @@
 package io.quorumwatch.state.picture;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
@@ -17,14 +18,19 @@ import org.jspecify.annotations.Nullable;
  * @param advancesUntil until when the latest progress of the log or the rounds proves that there is one
  * @param scrapedAt the latest successful scrape; after a gap there may have been a leader in between
  * @param majoritySince since when a majority of the voters has responded; null if it does not
+ * @param lockWitness a member that reaches the external store, and finds the leader lock free; null if there is none
  */
 record LeaderSigns(
         Instant advancesUntil,
         Instant scrapedAt,
         @Nullable Instant majoritySince,
-        @Nullable Vacancy vacancy) {
+        @Nullable Vacancy vacancy,
+        @Nullable String lockWitness) {
 
-    static final LeaderSigns NONE = new LeaderSigns(Instant.MIN, Instant.MIN, null, null);
+    static final LeaderSigns NONE = new LeaderSigns(Instant.MIN, Instant.MIN, null, null, null);
+
+    /** When the member last read the store that elects the leader, if it knows of no lock holder; otherwise 0. */
+    private static final String LOCK_FREE_AT = "lock-free-at";
 
     /** The signs after the member's scrape, which produced this state. */
     LeaderSigns with(ClusterState state, ObservedMember scraped, Instant now) {
@@ -49,7 +55,19 @@ record LeaderSigns(
                 advanced ? now.plus(staleAfter) : advancesUntil,
                 scraped.up() ? now : scrapedAt,
                 Instants.since(majoritySince, responding >= membership.majority(), now),
-                heard || !state.leaders(now).isEmpty() ? null : Vacancy.after(gap ? null : vacancy, joined, now));
+                heard || !state.leaders(now).isEmpty() ? null : Vacancy.after(gap ? null : vacancy, joined, now),
+                lockWitnessAfter(scraped, now));
+    }
+
+    /** A member that is cut off from the store knows of no lock holder either, so it must have read the store again since. */
+    private @Nullable String lockWitnessAfter(ObservedMember scraped, Instant now) {
+        double readAt = scraped.signals().get(LOCK_FREE_AT);
+        if (scraped.name().equals(lockWitness)) {
+            return scraped.reachable(now) && readAt > 0 ? lockWitness : null;
+        }
+        MemberReading previous = scraped.previousSuccess();
+        double readBefore = previous == null ? 0 : previous.signals().get(LOCK_FREE_AT);
+        return scraped.up() && readBefore > 0 && readAt > readBefore ? scraped.name() : lockWitness;
     }
 
     boolean advances(Instant now) {

@@ -47,7 +47,9 @@ public record Leadership(
         /** The leader commits entries that need a majority. */
         COMMITS,
         /** So many voters report having no leader that the rest are no majority. */
-        RULED_OUT
+        RULED_OUT,
+        /** Nobody holds the leader lock in the external store, and no unseen member is known to run. */
+        LOCK_FREE
     }
 
     public Leadership {

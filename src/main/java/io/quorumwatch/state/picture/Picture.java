@@ -1,5 +1,6 @@
 package io.quorumwatch.state.picture;
 
+import io.quorumwatch.catalogue.ServiceNeeds;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -70,6 +71,18 @@ public final class Picture {
         return quorum.voters()
                 .haveMajorityWithout(
                         voter -> missing.contains(voter.kind()) && report.to(voter.member()) != LinkState.UP);
+    }
+
+    /** Whether this member reports too few links for a majority. */
+    public boolean isInMinority(String member) {
+        return links.reportOf(member).count() + 1 < quorum.voters().majority();
+    }
+
+    /** Whether these members, together with the voters that are not configured, are enough to serve. */
+    public boolean couldServe(List<String> members, ServiceNeeds needs) {
+        Voters voters = quorum.voters();
+        int unwatched = voters.total() - voters.configured().size();
+        return unwatched + members.size() >= (needs.quorum() ? voters.majority() : 1);
     }
 
     public Leadership leadership() {

@@ -76,6 +76,16 @@ public record Voters(
         return total - count(filter) >= majority;
     }
 
+    /** Whether the voters that match are a majority both of the cluster's own list and of the configuration. */
+    public boolean areCertainMajority(Predicate<Presence> filter) {
+        return count(filter) >= Math.max(majority, configuredMajority);
+    }
+
+    /** How many of the voters that match must return for a majority. */
+    public int shortfallWithout(Predicate<Presence> filter) {
+        return Math.max(0, majority - (total - count(filter)));
+    }
+
     public int joined() {
         return count(Presence::isJoined);
     }

@@ -49,9 +49,12 @@ final class QuorumPart {
     void assess(Instant now, ClusterView view, Findings findings) {
         Quorum quorum =
                 view.state().picture(now, new Restored(false, restoredOutside)).quorum();
-        toleranceChanges += quorum.margin().tolerance() == tolerance ? 0 : 1;
-        tolerance = quorum.margin().tolerance();
-        Supplier<Map<String, Object>> evidence = () -> evidence(quorum);
+        int current = view.state().plan().serviceNeeds().everyMember()
+                ? 0
+                : quorum.margin().tolerance();
+        toleranceChanges += current == tolerance ? 0 : 1;
+        tolerance = current;
+        Supplier<Map<String, Object>> evidence = () -> evidence(quorum, current);
         if (quorum.status() == Quorum.Status.UNKNOWN) {
             UnknownReason reason = whyUnseen(view, quorum.voters());
             findings.reportUnknown(QUORUM_LOST, null, reason, evidence);
@@ -78,14 +81,14 @@ final class QuorumPart {
                 : UnknownReason.MAJORITY_UNSEEN;
     }
 
-    private static Map<String, Object> evidence(Quorum quorum) {
+    private static Map<String, Object> evidence(Quorum quorum, int tolerance) {
         Voters voters = quorum.voters();
         Signal limit = quorum.margin().limit();
         return new Evidence()
                 .number("largest_fragment", quorum.connected())
                 .number("majority", voters.majority())
                 .number(Figures.COMMITTEE_SIZE, voters.total())
-                .number(Figures.FAILURE_TOLERANCE, quorum.margin().tolerance())
+                .number(Figures.FAILURE_TOLERANCE, tolerance)
                 .with("limited_by", limit == null ? null : limit.word())
                 .number("gone", voters.absent())
                 .number("unseen", voters.unseen())

@@ -14,6 +14,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
@@ -182,6 +183,7 @@ final class ServingRules implements RaftRules.Part {
             return;
         }
         if (service.ready()
+                || new Providers(view.state(), now).consensusWorks()
                 || service.reason() == Service.Reason.BOOTING
                 || view.count(member -> member.seen(now) && member.signals().isTrue(Signal.UNREADY)) > 0) {
             findings.reportFalse(NO_SERVING_MEMBER, null, Map::of);

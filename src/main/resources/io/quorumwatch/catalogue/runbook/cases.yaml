@@ -30,6 +30,7 @@
 
 # By the detail in its `if` or `unless`.
 "accepting": new connections succeed again
+"all_needed": service needs several stopped members
 "needed": the quorum needs it
 "unanswered": new connections hang
 "cut_off": one member is cut off

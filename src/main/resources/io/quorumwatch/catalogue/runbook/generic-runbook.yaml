@@ -205,6 +205,8 @@ causes:
     proof: Its port refuses connections after it was seen running, or it announced its leave, and no peer keeps a link to it.
     explains: [member-down, connections-failing, split-brain-risk, connectivity, leadership, progress, rounds]
     remedy:
+      - if: [detail.all_needed]
+        step: Start {detail.all_needed}, because service needs each of them. {start}.
       - if: [detail.needed]
         step: Start {detail.needed} to restore quorum. {start}.
       - "{start}."

@@ -17,15 +17,21 @@ import { topology } from './topology.js';
 import { clusterBadge, messagePage, notice } from './widgets.js';
 
 /** @param {ClusterBase} cluster */
-export function quorumText({ stale, looked, votes, leaders, quorum_lost: lost, failure_tolerance: tolerance }) {
+export function quorumText({ stale, looked, votes, leaders, quorum_lost: lost, failure_tolerance: tolerance, service_needs: needs = 'majority' }) {
   if (stale || !looked) {
     return stale ? 'No current data' : 'Not scraped yet';
+  }
+  if (lost && needs === 'primary') {
+    return 'Failover is impossible';
   }
   if (lost || leaders.length > 1) {
     return lost ? 'Quorum is lost' : 'Split brain';
   }
   if (tolerance === null) {
     return votes > 1 ? 'Failure tolerance is unknown' : '';
+  }
+  if (tolerance === 0 && needs !== 'majority') {
+    return 'Tolerates no failure';
   }
   return tolerance === 0 ? 'One more failure will lose quorum' : `Tolerates ${count(tolerance, 'failure')}`;
 }

@@ -24,6 +24,7 @@ export interface ClusterBase {
   leaders: string[];
   votes: number;
   quorum_lost: boolean;
+  service_needs?: 'majority' | 'every-member' | 'primary' | 'any-member';
   failure_tolerance: number | null;
   agents: string[];
   maintenance: MaintenanceWindow[];

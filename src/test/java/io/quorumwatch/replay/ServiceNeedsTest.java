@@ -1,0 +1,94 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import org.junit.jupiter.api.Test;
+
+/** Systems whose service is not a Raft majority. */
+class ServiceNeedsTest {
+
+    @Test
+    void zipnetToleratesNoFailureButCanBeUpgraded() {
+        RestartAdvice advice = Replayed.of("findings/zipnet/quorum-no-logs").adviceAt(10, "server-1");
+
+        assertThat(advice.safe()).isTrue();
+        assertThat(advice.causesOutage()).isTrue();
+        assertThat(advice.failureTolerance()).isZero();
+        assertThat(advice.message()).contains("Rounds stop").doesNotContain("keep serving");
+    }
+
+    @Test
+    void everyStoppedZipnetServerMustBeStarted() {
+        Replayed replayed = Replayed.of("findings/zipnet/quorum-no-logs");
+
+        assertThat(replayed.incidentAt(40).firstCause().next()).startsWith("Start server-1 and server-2,");
+        assertThat(replayed.incidentAt(80).impact().voters()).isEqualTo(new Impact.Voters(3, 2, 3));
+    }
+
+    @Test
+    void zipnetIsUnprovenButReadyUntilItsRoundsStall() {
+        Replayed replayed = Replayed.of("findings/zipnet/five-groups");
+
+        assertThat(replayed.incidentAt(45).impact().service()).isEqualTo(Impact.Service.UNKNOWN);
+        assertThat(replayed.healthBetween(25, 45)).allMatch(HealthStatus::healthy);
+        assertThat(replayed.healthAt(55)).isEqualTo(HealthStatus.NOT_READY);
+    }
+
+    @Test
+    void roundsProveThatAServerHasOnlyLostItsMetricsPort() {
+        Replayed replayed = Replayed.of("findings/zipnet/no-metrics-port-modelled");
+
+        assertThat(replayed.incidentAt(30).impact().service()).isEqualTo(Impact.Service.SERVING);
+        assertThat(replayed.healthBetween(10, Replayed.END)).allMatch(HealthStatus::healthy);
+    }
+
+    @Test
+    void aNetsyPrimaryServesWithoutReplicas() {
+        assertThat(Replayed.of("findings/netsy/sync-writes")
+                        .incidentAt(60)
+                        .impact()
+                        .service())
+                .isEqualTo(Impact.Service.SERVING);
+    }
+
+    @Test
+    void theLastServingZksyncNodeMayNotRestart() {
+        Replayed replayed = Replayed.of("findings/zksync/last-node");
+
+        assertThat(replayed.adviceAt(90, "external-1").reason()).isEqualTo(Reason.LAST_SERVING);
+        assertThat(replayed.adviceAt(90, "external-2").safe()).isTrue();
+    }
+
+    @Test
+    void aVoterMayRestartWhereAnyOtherIsEnough() {
+        StarCluster cluster = new StarCluster(StarCluster.PROFILE + "service: {needs: any-member}", 2, 2, 1);
+        cluster.run(40);
+        RestartAdvice advice = cluster.advice(cluster.anyFollower());
+
+        assertThat(advice.safe()).isTrue();
+        assertThat(advice.failureTolerance()).isEqualTo(1);
+    }
+
+    @Test
+    void aRestartCausesAnOutageWhereEveryMemberIsNeeded() {
+        StarCluster cluster = new StarCluster(StarCluster.PROFILE + "service: {needs: every-member}", 3, 3, 1);
+        cluster.run(40);
+
+        assertThat(cluster.advice(cluster.anyFollower()).causesOutage()).isTrue();
+    }
+
+    @Test
+    void patroniIsDownOnceItsReplicasFindTheLockFree() {
+        Replayed replayed = Replayed.of("findings/patroni/lagging");
+
+        assertThat(replayed.incidentAt(40).impact().service()).isEqualTo(Impact.Service.UNKNOWN);
+        assertThat(replayed.incidentAt(60).impact().service()).isEqualTo(Impact.Service.NOT_SERVING);
+        assertThat(replayed.incidentAt(60).severity().pages()).isTrue();
+        assertThat(replayed.incidentAt(60).firstCause().next()).contains("patronictl failover");
+        assertThat(replayed.fired()).doesNotContain("replay-stalled");
+    }
+}
