@@ -61,6 +61,9 @@
     <it.tags>quick</it.tags>
     <skipTests>${maven.test.skip}</skipTests>
     <skipITs>${skipTests}</skipITs>
+    <unit.skip>${skipTests}</unit.skip>
+    <!-- Where the reports and the logs of started processes go. -->
+    <test.output>${project.build.directory}</test.output>
     <test.java>${java.home}</test.java>
     <!-- One process runs the unit and Vert.x tests side by side, so that the rules are loaded and optimized once. -->
     <unit.options>-XX:+UseParallelGC -Xmn768m -Xms1536m -XX:MaxRAMPercentage=50 ${unit.compiler} ${huge.pages} ${unit.keys}</unit.options>
@@ -415,6 +418,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
+          <skipTests>${unit.skip}</skipTests>
+          <reportsDirectory>${test.output}/surefire-reports</reportsDirectory>
           <trimStackTrace>false</trimStackTrace>
           <jvm>${test.java}/bin/java</jvm>
           <excludedGroups>${test.excluded-tags}</excludedGroups>
@@ -431,6 +436,8 @@
         <version>3.6.1</version>
         <configuration>
           <skipITs>${skipITs}</skipITs>
+          <reportsDirectory>${test.output}/failsafe-reports</reportsDirectory>
+          <summaryFile>${test.output}/failsafe-reports/failsafe-summary.xml</summaryFile>
           <trimStackTrace>false</trimStackTrace>
           <jvm>${test.java}/bin/java</jvm>
           <groups>${it.tags}</groups>
@@ -442,7 +449,7 @@
             <!-- The test processes verify the same classes. Doing so again costs each started agent half a second. -->
             <quorumwatch.java-options>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quorumwatch.java-options>
             <quorumwatch.jar>${project.build.directory}/quorumwatch.jar</quorumwatch.jar>
-            <quorumwatch.logs>${project.build.directory}/test-logs</quorumwatch.logs>
+            <quorumwatch.logs>${test.output}/test-logs</quorumwatch.logs>
             <quorumwatch.version>${project.version}</quorumwatch.version>
           </systemPropertyVariables>
         </configuration>

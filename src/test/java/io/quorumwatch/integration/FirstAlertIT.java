@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the tutorial from the release archive to an alert and its links, with real etcd, Alertmanager and Chromium. */
+@Tag("packages")
 class FirstAlertIT {
 
     private static final String PASSWORD = "correct horse";

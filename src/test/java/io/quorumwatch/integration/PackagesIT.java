@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs each package outside the checkout, without privileges and without the JDK's development modules. */
+@Tag("packages")
 class PackagesIT {
 
     private static final String VERSION = System.getProperty("quorumwatch.version");
