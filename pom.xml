@@ -28,19 +28,20 @@
 
     <!-- The newest set that resolves together: one minor of Vert.x, never mixed, no ranges. -->
     <vertx.version>5.2.3</vertx.version>
+    <netty.version>4.2.21.Final</netty.version>
     <jmustache.version>1.16</jmustache.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <prometheus.version>1.7.0</prometheus.version>
-    <logback.version>1.6.6</logback.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <logback.version>1.6.8</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <commonmark.version>0.33.0</commonmark.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <headlong.version>13.3.1</headlong.version>
-    <protobuf.version>3.25.5</protobuf.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <smithy.version>1.74.1</smithy.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -117,6 +118,20 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-bom</artifactId>
+        <version>${prometheus.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-stack-depchain</artifactId>
         <version>${vertx.version}</version>
@@ -176,7 +191,6 @@
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
-      <version>${prometheus.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -218,7 +232,7 @@
       <artifactId>smithy-jmespath</artifactId>
       <version>${smithy.version}</version>
     </dependency>
-    <!-- For etcd's gRPC API. Error Prone shares the test class path and is built for 3.25. -->
+    <!-- For etcd's gRPC API. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
