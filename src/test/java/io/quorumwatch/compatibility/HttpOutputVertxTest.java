@@ -27,8 +27,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Recreates the situation of the released fixtures, and expects every JSON field and series of the release. */
+@Isolated("Vert.x instances share the default metrics backend")
 class HttpOutputVertxTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -48,7 +48,9 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("Vert.x instances share the default metrics backend")
 class MetricsPageVertxTest {
 
     private final PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
