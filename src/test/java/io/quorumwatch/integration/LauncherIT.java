@@ -7,8 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +48,7 @@ class LauncherIT {
         assertThat(Files.writeString(bin.resolve("java"), JAVA).toFile().setExecutable(true))
                 .isTrue();
         Files.createFile(Files.createDirectories(home.resolve("lib")).resolve("quorumwatch.jar"));
+        Files.copy(Path.of("scripts/java.options"), home.resolve("lib/java.options"));
         Files.writeString(home.resolve("small.yaml"), "# comment\n".repeat(1000) + "- 127.0.0.1:1\n".repeat(3));
         Files.writeString(home.resolve("large.yaml"), "- 127.0.0.1:1\n".repeat(1000));
     }
@@ -105,7 +109,35 @@ class LauncherIT {
     void theUsersOwnHeapOptionsReplaceTheLaunchers(String option) throws Exception {
         assertThat(launch("run large.yaml", Map.of("LIMIT_MB", "14000", "QUORUMWATCH_JAVA_OPTIONS", option)))
                 .contains(option)
-                .doesNotContain("-Xms", "NewSize");
+                .doesNotContain("NewSize")
+                .doesNotContainPattern("-Xms(?!32m)");
+    }
+
+    /** The real JVM prints its settings, and ends at {@code -version}. Java 17 still needs a valid jar. */
+    @ParameterizedTest
+    @CsvSource({
+        "-XX:+UseG1GC, UseG1GC += true",
+        "-XX:+UseSerialGC, UseSerialGC += true",
+        "-XX:+UseParallelGC, UseParallelGC += true",
+        "-XX:-UseGCOverheadLimit, Use(Serial|Parallel)GC += true",
+        "-XX:MaxRAMPercentage=40, MaxRAMPercentage += 40",
+        "-Xmx128m, MaxHeapSize += 134217728",
+        "-Xms64m, InitialHeapSize += 67108864",
+        "-Xmn64m, MaxNewSize += 67108864"
+    })
+    void theJvmUsesTheUsersCollectorAndHeap(String option, String setting) throws Exception {
+        new JarOutputStream(Files.newOutputStream(home.resolve("lib/quorumwatch.jar")), new Manifest()).close();
+        for (String variable : List.of("QUORUMWATCH_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS")) {
+            Map<String, String> variables =
+                    new HashMap<>(Map.of("JAVA_HOME", System.getProperty("java.home"), variable, option));
+            variables.merge("QUORUMWATCH_JAVA_OPTIONS", " -XX:+PrintFlagsFinal -version", String::concat);
+            for (String file : List.of("small.yaml", "large.yaml")) {
+                assertThat(launch("run " + file, variables))
+                        .as("%s with %s", variable, file)
+                        .containsPattern(setting)
+                        .containsPattern("ExitOnOutOfMemoryError += true");
+            }
+        }
     }
 
     @Test
