@@ -458,7 +458,7 @@
           <!-- The longest classes, those of etcd, must not come last. -->
           <runOrder>alphabetical</runOrder>
           <forkCount>${it.forks}</forkCount>
-          <argLine>${test.options}</argLine>
+          <argLine>${test.options} -Dquorumwatch.offline=${settings.offline}</argLine>
           <systemPropertyVariables>
             <!-- The test processes verify the same classes. Doing so again costs each started agent half a second. -->
             <quorumwatch.java-options>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quorumwatch.java-options>
@@ -521,6 +521,7 @@
                 <filter>
                   <artifact>org.webjars.npm:*</artifact>
                   <includes>
+                    <include>META-INF/maven/**</include>
                     <include>META-INF/resources/webjars/*/*/LICENSE</include>
                     <include>META-INF/resources/webjars/lit-html/*/lit-html.js</include>
                     <include>META-INF/resources/webjars/uplot/*/dist/uPlot.esm.js</include>
@@ -530,6 +531,7 @@
                 <filter>
                   <artifact>com.esaulpaugh:headlong</artifact>
                   <includes>
+                    <include>META-INF/maven/**</include>
                     <include>com/joemelsha/crypto/hash/**</include>
                   </includes>
                 </filter>
@@ -541,6 +543,14 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- These would pass for the whole jar's list of libraries, and for the version of our Jackson. -->
+                  <artifact>com.hazelcast:hazelcast</artifact>
+                  <excludes>
+                    <exclude>THIRD-PARTY.txt</exclude>
+                    <exclude>META-INF/maven/com.fasterxml.jackson.core/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>META-INF/*.SF</exclude>
@@ -548,7 +558,6 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>module-info.class</exclude>
                   </excludes>
@@ -579,6 +588,9 @@
                     <exclude>**/*.class</exclude>
                   </excludes>
                 </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/notices</directory>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
@@ -589,15 +601,142 @@
 
   <profiles>
     <profile>
-      <!-- The release packages. -Dquick leaves them out. -->
+      <!-- The release packages, with third-party notices and an SBOM. -Dquick leaves them out. -->
       <id>packages</id>
       <activation>
         <property>
           <name>!quick</name>
         </property>
       </activation>
+      <properties>
+        <notices>${project.build.directory}/notices/META-INF/licenses</notices>
+      </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licenses-missing-from-jars</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${notices}</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>src/dist/licenses</directory>
+                    </resource>
+                    <resource>
+                      <directory>${project.basedir}</directory>
+                      <includes>
+                        <include>LICENSE</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <version>3.11.0</version>
+            <executions>
+              <execution>
+                <id>licenses-in-jars</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${notices}</outputDirectory>
+                  <includeScope>runtime</includeScope>
+                  <includes>**/*LICENSE*,**/*NOTICE*,THIRD-PARTY.txt</includes>
+                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <stripVersion>true</stripVersion>
+                  <stripType>true</stripType>
+                  <overWriteReleases>true</overWriteReleases>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <version>2.7.1</version>
+            <executions>
+              <execution>
+                <id>third-party-list</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>add-third-party</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${notices}</outputDirectory>
+                  <includedScopes>compile,runtime</includedScopes>
+                  <failOnMissing>true</failOnMissing>
+                  <force>true</force>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${notices}</outputDirectory>
+                  <outputName>sbom.cdx</outputName>
+                  <outputFormat>json</outputFormat>
+                  <projectType>application</projectType>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>notices</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classesDirectory>${project.build.directory}/notices</classesDirectory>
+                  <classifier>notices</classifier>
+                  <archive>
+                    <addMavenDescriptor>false</addMavenDescriptor>
+                  </archive>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-shade-plugin</artifactId>
+            <configuration>
+              <!-- Not resources, because the library jar bundles nothing. -->
+              <extraJars>
+                <extraJar>${project.build.directory}/${project.build.finalName}-notices.jar</extraJar>
+              </extraJars>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
@@ -696,6 +835,15 @@
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/share/doc/quorumwatch</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${notices}</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/doc/quorumwatch/licenses</prefix>
                         <filemode>644</filemode>
                       </mapper>
                     </data>

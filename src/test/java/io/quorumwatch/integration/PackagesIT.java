@@ -1,6 +1,7 @@
 package io.quorumwatch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.ChildProcess;
@@ -9,12 +10,16 @@ import io.quorumwatch.testing.process.Programs;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +31,9 @@ class PackagesIT {
 
     private static final String VERSION = System.getProperty("quorumwatch.version");
     private static final String JRE_ONLY = "--limit-modules java.se,jdk.unsupported,jdk.management,jdk.net";
+
+    /** A line of THIRD-PARTY.txt: the licences with the library's name, and its artifact. */
+    private static final Pattern LIBRARY = Pattern.compile("(.*) \\([\\w.-]+:([\\w.-]+):");
 
     private Path directory;
 
@@ -42,6 +50,7 @@ class PackagesIT {
 
         assertThat(directory.toFile().list()).containsExactly(name);
         assertServes(directory.resolve(name + "/bin/quorumwatch"));
+        assertNotices(directory.resolve(name + "/licenses"));
     }
 
     @Test
@@ -51,6 +60,39 @@ class PackagesIT {
         assertThat(directory.resolve("usr/lib/systemd/system/quorumwatch.service"))
                 .hasSameTextualContentAs(Path.of("conf/quorumwatch.service"));
         assertServes(directory.resolve("usr/bin/quorumwatch"));
+        assertNotices(directory.resolve("usr/share/doc/quorumwatch/licenses"));
+    }
+
+    @Test
+    void theExecutableJarIdentifiesItsLibraries() throws IOException {
+        try (FileSystem jar = FileSystems.newFileSystem(Programs.jar())) {
+            assertThat(jar.getPath("META-INF/maven/io.netty/netty-common/pom.properties"))
+                    .exists();
+            assertNotices(jar.getPath("META-INF/licenses"));
+        }
+    }
+
+    private static void assertNotices(Path licenses) throws IOException {
+        String list = Files.readString(licenses.resolve("THIRD-PARTY.txt"));
+        assertThat(list)
+                .contains(":logback-core:", ":hazelcast:", ":netty-common:")
+                .doesNotContain("junit");
+        assertThat(licenses.resolve("LICENSE")).content().contains("Apache License");
+        assertThat(licenses.resolve("jackson-core/NOTICE")).isNotEmptyFile();
+        List<MatchResult> libraries = LIBRARY.matcher(list).results().toList();
+        assertThat(libraries)
+                .filteredOn(library -> !library.group(1).contains("Apache"))
+                .extracting(library -> library.group(2).replaceFirst("^logback-.*", "logback"))
+                .contains("slf4j-api")
+                .allSatisfy(name -> assertThat(licenses.resolve(name))
+                        .as("add the licence of %s to src/dist/licenses", name)
+                        .isNotEmptyDirectory());
+
+        assumeFalse(Boolean.getBoolean("quorumwatch.offline"), "Maven skips the CycloneDX plugin when it is offline");
+        assertThat(new JsonObject(Files.readString(licenses.resolve("sbom.cdx.json"))).getJsonArray("components"))
+                .extracting(component -> ((JsonObject) component).getString("name"))
+                .hasSameElementsAs(
+                        libraries.stream().map(library -> library.group(2)).toList());
     }
 
     private static String built(String file) {
