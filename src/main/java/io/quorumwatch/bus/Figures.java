@@ -41,6 +41,9 @@ public final class Figures {
     /** True while a condition is no longer true and fires only because its recovery period has not passed. */
     public static final String RECOVERING = "recovering";
 
+    /** The members that respond to scrapes, but reject new connections. */
+    public static final String REJECTING = "rejecting";
+
     /** {@code quorum-margin}: how many more members may fail before the majority is lost, a whole number; 0 too when it is. */
     public static final String FAILURE_TOLERANCE = "failure_tolerance";
 

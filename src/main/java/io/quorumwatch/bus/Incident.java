@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts what differs from a healthy cluster, then what has changed since just before the incident; only the latter once it is
  *     resolved. Empty for the agent's own incidents, and from an older agent
  * @param summary the text of its notifications. Null for the agent's own incidents, from an older agent, and in a copy with other content
+ * @param outage its present or latest outage; null if it has had none, and from an older agent
  */
 public record Incident(
         String watched,
@@ -42,7 +43,8 @@ public record Incident(
         @Nullable Impact impact,
         @Nullable Durations durations,
         List<IncidentFact> facts,
-        @Nullable String summary)
+        @Nullable String summary,
+        @Nullable Outage outage)
         implements BusMessage {
 
     private static final DateTimeFormatter ID_TIME =
@@ -52,6 +54,40 @@ public record Incident(
         conditions = List.copyOf(conditions);
         causes = List.copyOf(causes);
         facts = List.copyOf(facts);
+    }
+
+    /** An incident without an outage. */
+    public Incident(
+            String watched,
+            String id,
+            IncidentState state,
+            Instant at,
+            Instant openedAt,
+            @Nullable Instant resolvedAt,
+            Severity severity,
+            List<IncidentCondition> conditions,
+            List<RankedCause> causes,
+            @Nullable Resolution resolution,
+            @Nullable Impact impact,
+            @Nullable Durations durations,
+            List<IncidentFact> facts,
+            @Nullable String summary) {
+        this(
+                watched,
+                id,
+                state,
+                at,
+                openedAt,
+                resolvedAt,
+                severity,
+                conditions,
+                causes,
+                resolution,
+                impact,
+                durations,
+                facts,
+                summary,
+                null);
     }
 
     /** An incident without a summary. */
@@ -177,7 +213,8 @@ public record Incident(
                 impact,
                 durations,
                 facts,
-                summary);
+                summary,
+                outage);
     }
 
     /** Returns this incident resolved because its cluster was removed. */
@@ -200,7 +237,9 @@ public record Incident(
                 reason,
                 null,
                 durations,
-                facts.stream().filter(fact -> fact.kind().isChange()).toList());
+                facts.stream().filter(fact -> fact.kind().isChange()).toList(),
+                null,
+                outage == null ? null : outage.ended(time));
     }
 
     /** Returns this incident under its cluster's new name. The id stays. */
@@ -218,7 +257,9 @@ public record Incident(
                 resolution,
                 impact,
                 durations,
-                facts);
+                facts,
+                null,
+                outage);
     }
 
     /** Returns this incident with other causes. */
@@ -236,7 +277,9 @@ public record Incident(
                 resolution,
                 impact,
                 durations,
-                facts);
+                facts,
+                null,
+                outage);
     }
 
     /** Returns this incident with the text that states it. */
@@ -255,7 +298,28 @@ public record Incident(
                 impact,
                 durations,
                 facts,
-                text);
+                text,
+                outage);
+    }
+
+    /** Returns this incident with another outage. */
+    public Incident withOutage(@Nullable Outage next) {
+        return new Incident(
+                watched,
+                id,
+                state,
+                at,
+                openedAt,
+                resolvedAt,
+                severity,
+                conditions,
+                causes,
+                resolution,
+                impact,
+                durations,
+                facts,
+                summary,
+                next);
     }
 
     /** Returns the id of an incident that opens at this time. */

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@link LogEvent}</td><td>kind ("event"), at, read_at, watched, member, role, event (its {@link LogEvent#name()}), fields (an
  *     object), line</td></tr>
  * <tr><td>{@link Incident}</td><td>kind ("incident"), at, watched, id, state, opened_at, resolved_at, resolution, impact (service, members, voters; or null),
- *     durations (down_ms, degraded_ms, unseen_ms, outages; or null), facts (kind, members, peers, since, detail), summary (left out if there is none), severity, conditions (keys, the loudest
+ *     durations (down_ms, degraded_ms, unseen_ms, outages; or null), facts (kind, members, peers, since, detail), summary and
+ *     outage (the components of {@link Outage} in snake case; each left out if there is none), severity, conditions (keys, the loudest
  *     first, each once), findings (condition, subject, severity, since, firing, flapping, recovering, held_back_by: its {@link HeldBackBy#word()}, or null),
  *     causes (cause, likelihood, subjects, for, against, unknown, next, explains, recovered, headline, disruptive, alternative, restarts, proven)</td></tr>
  * <tr><td>{@link AgentDoubt}</td><td>kind ("doubt"), at, until, pages_after, reason, lost_ms</td></tr>

@@ -86,6 +86,9 @@ final class JsonMapping {
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         String summary();
+
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        Outage outage();
     }
 
     interface ConditionDefaults {

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
@@ -58,6 +59,7 @@ final class IncidentRules {
         for (Opinion opinion : opinions) {
             content = including(content, opinion.open());
         }
+        content = SharedOutage.continuing(current, content, now);
         if (current == null || !current.open()) {
             return new SharedIncident(
                     change(content, content, IncidentState.OPENED, after(current, now)),
@@ -84,22 +86,22 @@ final class IncidentRules {
         return current.open() && usable(current, opinions).stream().noneMatch(opinion -> accountsFor(opinion, current));
     }
 
-    /** Opens the incident, or adds its conditions to the open one unless that pages already. No agent accounts for the result. */
+    /** Opens the incident, or adds its conditions to the open one unless that has an outage already. No agent accounts for the result. */
     static SharedIncident raise(@Nullable SharedIncident current, Incident page, Instant now) {
         Instant at = after(current, now);
         if (current == null || !current.open()) {
             return new SharedIncident(
-                    change(page, page, IncidentState.OPENED, at),
+                    change(page, SharedOutage.continuing(current, page, now), IncidentState.OPENED, at),
                     0,
                     "",
                     List.of(),
                     current == null ? List.of() : current.closed());
         }
         Incident before = current.incident();
-        if (urgency(before).pages()) {
+        if (SharedOutage.openIn(before) != null && urgency(before).pages()) {
             return current;
         }
-        Incident content = including(page, before);
+        Incident content = SharedOutage.continuing(current, including(page, before), now);
         return new SharedIncident(
                 change(before, content, IncidentState.CHANGED, at),
                 current.revision() + 1,
@@ -110,8 +112,9 @@ final class IncidentRules {
 
     static SharedIncident resolve(SharedIncident current, Incident content, Resolution reason, Instant now) {
         Instant at = after(current, now);
-        Incident resolved =
-                change(current.incident(), content, IncidentState.CHANGED, at).resolvedAs(reason, at);
+        Incident resolved = change(current.incident(), content, IncidentState.CHANGED, at)
+                .withOutage(current.incident().outage())
+                .resolvedAs(reason, at);
         return new SharedIncident(resolved, current.revision() + 1, current.source(), List.of(), current.closed())
                 .withClosed(current.id());
     }
@@ -177,7 +180,9 @@ final class IncidentRules {
                 null,
                 content.impact(),
                 content.durations(),
-                content.facts());
+                content.facts(),
+                null,
+                SharedOutage.openIn(content) != null ? content.outage() : other.outage());
     }
 
     private static boolean exceeds(Incident one, Incident other) {
@@ -214,6 +219,7 @@ final class IncidentRules {
         return List.of(
                 incident.severity(),
                 Optional.ofNullable(incident.impact()),
+                Optional.ofNullable(Outage.of(incident)),
                 IncidentFact.essentials(incident.facts()),
                 firing(incident)
                         .map(each -> Arrays.asList(
@@ -239,7 +245,9 @@ final class IncidentRules {
                 null,
                 content.impact(),
                 content.durations(),
-                content.facts());
+                content.facts(),
+                null,
+                content.outage());
     }
 
     /** Times identify changes, so they must survive JSON and increase even if the agents' clocks differ. */

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
@@ -58,14 +59,15 @@ final class UnwatchedRule {
                         false)
                 .asProven();
         return new Incident(
-                cluster,
-                Incident.idOf(cluster, now),
-                IncidentState.OPENED,
-                now,
-                now,
-                null,
-                Severity.PAGE,
-                List.of(new IncidentCondition(KEY, null, Severity.PAGE, now.minus(PENDING), true, null)),
-                List.of(cause));
+                        cluster,
+                        Incident.idOf(cluster, now),
+                        IncidentState.OPENED,
+                        now,
+                        now,
+                        null,
+                        Severity.PAGE,
+                        List.of(new IncidentCondition(KEY, null, Severity.PAGE, now.minus(PENDING), true, null)),
+                        List.of(cause))
+                .withOutage(Outage.starting(now.minus(PENDING), false));
     }
 }

@@ -1,12 +1,17 @@
 package io.quorumwatch.health;
 
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.RoundFigures;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.state.ServiceFindings;
 import io.quorumwatch.state.VerdictEntry;
+import io.quorumwatch.state.VerdictTable;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +50,30 @@ final class AvailabilityRules {
         if (HealthPolicy.explainsService(fired.condition())) {
             return !serving && policy.affectsAvailability(fired.condition());
         }
+        return addsOutage(topic, topics, policy);
+    }
+
+    /** What a cluster's verdicts add to its timeline. Data that cannot be trusted is no downtime, and neither is a recovery period. */
+    static ServiceFindings findings(VerdictTable table, HealthPolicy policy) {
+        Verdict outage = table.entries().stream()
+                .filter(topic -> topic.hurts() && policy.stopsService(topic.condition()))
+                .filter(topic -> addsOutage(topic, table.entries(), policy))
+                .map(topic -> Objects.requireNonNull(topic.fired()))
+                .filter(fired -> !fired.recovering())
+                .min(Comparator.comparing(Verdict::since))
+                .orElse(null);
+        Verdict stall = table.verdict(Condition.ROUND_STALL.key(), null);
+        RoundFigures rounds =
+                stall == null || stall.state() == VerdictState.UNKNOWN ? null : RoundFigures.of(stall.evidence());
+        return new ServiceFindings(outage, rounds == null ? null : rounds.lastAt());
+    }
+
+    private static boolean addsOutage(VerdictEntry topic, Collection<VerdictEntry> topics, HealthPolicy policy) {
         // Stopping the faulty member ends the outage, although its own verdict cannot resolve until it returns.
         boolean stopped = topic.verdict().reason().equals(UnknownReason.MEMBER_UNSEEN.word())
                 && sameCondition(topic, topics)
                         .anyMatch(other -> other.verdict().state() == VerdictState.OK);
-        return policy.addsOutage(fired) && !stopped;
+        return policy.addsOutage(Objects.requireNonNull(topic.fired())) && !stopped;
     }
 
     /** An outage that has been pending since before {@code startupEnd} may be much older than the agent, so it counts at once. */

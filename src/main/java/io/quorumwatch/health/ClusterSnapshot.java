@@ -7,6 +7,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.ServiceFindings;
 import io.quorumwatch.state.VerdictTable;
 import java.time.Duration;
 import java.time.Instant;
@@ -122,6 +123,11 @@ public record ClusterSnapshot(
                 .map(Verdict::condition)
                 .distinct()
                 .toList();
+    }
+
+    /** What its verdicts say about its service. */
+    public ServiceFindings serviceFindings() {
+        return AvailabilityRules.findings(table, HealthPolicy.of(state.plan()));
     }
 
     /** A value in the evidence of a cluster-wide condition; null while that is unknown. */

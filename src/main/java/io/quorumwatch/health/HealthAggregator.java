@@ -106,7 +106,10 @@ public final class HealthAggregator extends VerticleBase {
                     .completion();
         }
         teardown = () -> bus.removeInboundInterceptor(requests).removeOutboundInterceptor(addresses);
-        Consumer<TableChange> subscribers = LocalChannel.TABLES.publisher(bus).andThen(addresses::publish);
+        Consumer<TableChange> subscribers = LocalChannel.TABLES
+                .publisher(bus)
+                .andThen(addresses::publish)
+                .andThen(new FindingsPublisher(bus, aggregation.clusters()));
         show();
         return Future.join(
                 LocalChannel.UPDATES

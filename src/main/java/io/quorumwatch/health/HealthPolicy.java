@@ -6,6 +6,7 @@ import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import java.util.Objects;
 import java.util.Set;
 
@@ -22,7 +23,7 @@ public record HealthPolicy(Catalogue catalogue, boolean notReadyOnPage) {
             Condition.NO_SERVING_MEMBER.key(),
             Condition.WATCHER_BLIND.key());
 
-    static HealthPolicy of(WatchPlan plan) {
+    public static HealthPolicy of(WatchPlan plan) {
         return new HealthPolicy(plan.catalogue(), plan.cluster().options().notReadyOnPage());
     }
 
@@ -31,15 +32,30 @@ public record HealthPolicy(Catalogue catalogue, boolean notReadyOnPage) {
         return EXPLANATIONS.contains(condition);
     }
 
+    /** Whether the condition is an outage of its own, and not only a reason why there is no proof of service. */
+    public boolean meansOutage(String condition) {
+        return catalogue.availability(condition) == Availability.NOT_READY
+                && !explainsService(condition)
+                && !condition.equals(Condition.CLUSTER_NOT_READY.key());
+    }
+
+    /** Whether clients fail in that outage. In the others, they may get wrong data. */
+    public boolean stopsService(String condition) {
+        // A full database needs the same care as damaged data, but what it serves is right.
+        return meansOutage(condition)
+                && (!Runbook.of(catalogue).isDataAtRisk(condition) || condition.equals(Condition.DATABASE_FULL.key()));
+    }
+
     /** Whether the condition can mean that the cluster does not serve, or that its data cannot be trusted. */
     boolean affectsAvailability(String condition) {
         return catalogue.availability(condition) != Availability.AFFECTED;
     }
 
     /** Whether this is an outage even while members serve. A rule can state in its evidence that this occurrence is harmless. */
-    boolean addsOutage(Verdict verdict) {
-        // The recovery period only prevents flapping: it outlasts neither a mere doubt nor a leader that commits again.
+    public boolean addsOutage(Verdict verdict) {
+        // The recovery period only prevents flapping: it outlasts neither a mere doubt nor a new commit or round.
         boolean thawed = (Condition.COMMIT_FROZEN.isOf(verdict)
+                        || Condition.ROUND_STALL.isOf(verdict)
                         || catalogue.availability(verdict.condition()) == Availability.UNKNOWN)
                 && verdict.evidence().containsKey(Figures.RECOVERING);
         return affectsAvailability(verdict.condition())

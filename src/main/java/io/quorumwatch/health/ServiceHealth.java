@@ -77,8 +77,13 @@ final class ServiceHealth implements Component {
         return health;
     }
 
+    /** A pause of the agent extends an answer by a limited time, and one without proof not at all. */
     private boolean isStale(Instant now) {
-        return heard != null
-                && pauses.agedUntil(now).isAfter(pauses.shifted(heard).plus(validity));
+        if (heard == null) {
+            return false;
+        }
+        Duration extension = service.reason() == Service.Reason.UNCONFIRMED ? Duration.ZERO : Service.MAX_PAUSE;
+        return now.isAfter(heard.plus(validity).plus(extension))
+                || pauses.agedUntil(now).isAfter(pauses.shifted(heard).plus(validity));
     }
 }

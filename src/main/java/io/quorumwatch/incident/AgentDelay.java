@@ -1,8 +1,15 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.bus.ComponentHealth;
+import io.quorumwatch.bus.Figures;
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
@@ -26,12 +33,20 @@ final class AgentDelay {
 
     private @Nullable Instant lateSince;
     private boolean agentAtFault;
+    private boolean skipped;
 
-    /** Call before each evaluation. */
+    /** Whether an agent's own report says that it is short of CPU. */
+    static boolean isOverloaded(HealthReport report) {
+        ComponentHealth lag = report.components().get(ClusterConfig.AGENT + "/lag");
+        return lag != null && lag.status() != HealthStatus.READY;
+    }
+
+    /** Call with each health report, and before each evaluation. */
     void update(ClusterState state, Readiness readiness, boolean agentOverloaded, Instant now) {
         boolean late =
                 !readiness.ready() && LATE.containsAll(readiness.reasons().values());
         lateSince = late ? Instants.earlier(Objects.requireNonNullElse(lateSince, now), now) : null;
+        skipped = agentOverloaded && readiness.reasons().containsValue(UnknownReason.STALE.word());
         agentAtFault = agentOverloaded
                 && (lateSince == null || now.isBefore(lateSince.plus(LIMIT)))
                 && !state.members().isEmpty()
@@ -43,10 +58,20 @@ final class AgentDelay {
         return agentAtFault && lateSince != null;
     }
 
+    /** Whether skipped scrapes have left the cluster unseen for its pending period. The wait for a first scrape does not count. */
+    boolean withholdsPage(WatchPlan plan, Instant now) {
+        if (!skipped || lateSince == null) {
+            return false;
+        }
+        Timing timing = plan.timing(Condition.CLUSTER_NOT_READY);
+        Duration pending = timing == null ? null : timing.pageAfter();
+        return pending != null && !now.isBefore(lateSince.plus(pending));
+    }
+
     /** Whether the verdict only says that scrapes are missing, or just were. */
     boolean explains(Verdict verdict) {
         return agentAtFault
                 && Condition.WATCHER_BLIND.isOf(verdict)
-                && !verdict.evidence().containsKey("rejecting");
+                && !verdict.evidence().containsKey(Figures.REJECTING);
     }
 }

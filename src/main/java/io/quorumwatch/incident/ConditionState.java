@@ -13,6 +13,7 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One condition of an open incident. It is <em>active</em> while its verdict fires, and can stay <em>firing</em> for longer, until its
@@ -26,6 +27,11 @@ final class ConditionState {
     private boolean firing = true;
     private boolean flapping;
     private boolean planned;
+    private boolean recovering;
+
+    /** Since when a recovering condition has been observed again. */
+    private @Nullable Instant returnedAt;
+
     private Instant inactiveSince = Instant.MIN;
 
     private Severity severity;
@@ -62,6 +68,7 @@ final class ConditionState {
         ConditionState state = new ConditionState(verdict, condition.flapping(), now);
         state.active = condition.firing();
         state.firing = condition.firing();
+        state.recovering = condition.recovering();
         state.planned = condition.heldBackBy() == HeldBackBy.PLANNED_WORK;
         return state;
     }
@@ -81,9 +88,26 @@ final class ConditionState {
         }
         since = Instants.earlier(since, verdict.since());
         lastFiring = verdict;
+
         flapping |= returned;
         active = true;
         firing = true;
+    }
+
+    /**
+     * Updates whether it is recovering. A verdict that becomes unknown has not returned.
+     *
+     * @param confirmation how long a return must last to end the recovery
+     */
+    void trackRecovery(Verdict verdict, Duration confirmation, Instant now) {
+        boolean wasRecovering = firing && (recovering || !active);
+        returnedAt = Instants.since(returnedAt, wasRecovering && verdict.firing() && !verdict.recovering(), now);
+        recovering = verdict.recovering()
+                || (wasRecovering && (returnedAt == null || now.isBefore(returnedAt.plus(confirmation))));
+    }
+
+    boolean isReturning() {
+        return recovering && returnedAt != null;
     }
 
     /** Records that the verdict does not fire. What a maintenance window covers is expected to come and go, and is not flapping. */
@@ -148,6 +172,6 @@ final class ConditionState {
                 firing,
                 planned ? HeldBackBy.PLANNED_WORK : heldBackBy,
                 flapping,
-                firing && (!active || lastFiring.recovering()));
+                firing && (!active || recovering));
     }
 }

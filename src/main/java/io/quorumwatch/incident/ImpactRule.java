@@ -2,9 +2,7 @@ package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.catalogue.Availability;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
@@ -45,8 +43,9 @@ final class ImpactRule {
         Quorum quorum = state.picture(now).quorum();
         Impact.Voters voters = voters(state, quorum, now);
         // The last scrape of a survivor can still show the leader that it is about to lose.
-        boolean doubted = mayLockOutClients(state)
-                || acceptsNoConnection(state)
+        boolean doubted = state.findings().lacksRoundAfterDowntime(state.timeline())
+                || mayLockOutClients(state)
+                || (acceptsNoConnection(state) && !state.findings().roundProvesService(state, now))
                 || (state.plan().needsQuorum() && voters != null && voters.up() < voters.quorum());
         return new Impact(
                 service == Impact.Service.SERVING && doubted ? Impact.Service.UNKNOWN : service,
@@ -74,14 +73,6 @@ final class ImpactRule {
                 || !voters.haveMajorityWithout(voter -> voter.kind() == Presence.Kind.STOPPED);
     }
 
-    /** Whether the condition is an outage of its own, and not only a reason why there is no proof of service. */
-    static boolean meansOutage(WatchPlan plan, String condition) {
-        return plan.condition(condition) != null
-                && plan.availability(condition) == Availability.NOT_READY
-                && !HealthPolicy.explainsService(condition)
-                && !condition.equals(Condition.CLUSTER_NOT_READY.key());
-    }
-
     /** Whether every member fails new connections, for a reason that is not known to be the agent's own. */
     private static boolean acceptsNoConnection(ClusterState state) {
         return state.members().stream()
@@ -106,18 +97,17 @@ final class ImpactRule {
         if (!service.ready()) {
             return service.fails() ? Impact.Service.NOT_SERVING : Impact.Service.UNKNOWN;
         }
+        HealthPolicy policy = HealthPolicy.of(plan);
         List<String> outages = readiness.reasons().values().stream()
-                .filter(reason -> meansOutage(plan, reason))
+                .filter(policy::meansOutage)
                 .toList();
         if (outages.isEmpty()) {
             boolean doubted = readiness.reasons().values().stream()
                     .anyMatch(reason -> plan.availability(reason) == Availability.UNKNOWN);
             return service.serves() && !doubted ? Impact.Service.SERVING : Impact.Service.UNKNOWN;
         }
-        Runbook runbook = Runbook.of(plan.catalogue());
-        // A full database needs the same care as damaged data, but what it serves is right.
-        return outages.stream().allMatch(key -> runbook.isDataAtRisk(key) && !key.equals(Condition.DATABASE_FULL.key()))
-                ? Impact.Service.DATA_AT_RISK
-                : Impact.Service.NOT_SERVING;
+        return outages.stream().anyMatch(policy::stopsService)
+                ? Impact.Service.NOT_SERVING
+                : Impact.Service.DATA_AT_RISK;
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.incident;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.UnknownReason;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The conditions of a cluster's open incident. Decides when each stops firing. */
@@ -48,6 +50,9 @@ final class IncidentConditions {
     private Predicate<String> enabled = key -> true;
     private Severity highest = Severity.WARNING;
 
+    /** The condition of the present or latest outage, which the {@link OutageTracker} decides. */
+    private @Nullable IncidentCondition outage;
+
     /** Until then, a restored condition may have no verdict yet. */
     private Instant warmUpEnd = Instant.MIN;
 
@@ -60,9 +65,13 @@ final class IncidentConditions {
             history.restore(incident);
             return;
         }
-        warmUpEnd = now.plus(OutageRule.warmUp(file.plan()));
+        warmUpEnd = now.plus(Interruption.warmUp(file.plan()));
         for (IncidentCondition condition : incident.conditions()) {
-            states.put(condition.topic(), ConditionState.restore(incident.watched(), condition, now));
+            if (condition.condition().equals(Outage.CONDITION)) {
+                outage = condition;
+            } else {
+                states.put(condition.topic(), ConditionState.restore(incident.watched(), condition, now));
+            }
             highest = Collections.max(List.of(highest, condition.severity()));
         }
     }
@@ -73,25 +82,30 @@ final class IncidentConditions {
     }
 
     /** Applies the firing verdicts, and clears the other conditions whose recovery is proven. */
-    void update(List<Verdict> firing, boolean ready, Instant now) {
+    void update(List<Verdict> firing, @Nullable IncidentCondition firingOutage, boolean ready, Instant now) {
+        if (firingOutage != null) {
+            outage = firingOutage;
+            highest = Collections.max(List.of(highest, outage.severity()));
+        } else if (outage != null) {
+            outage = outage.calmed();
+        }
         Duration flapPeriod = file.plan().flapPeriod();
         history.expire(flapPeriod, now);
+        // One member shows a relapse before the others are scraped. Its symptom must not page ahead of the outage.
+        Duration confirmation = outage != null && !outage.firing() ? file.plan().tellsAfter() : Duration.ZERO;
         Set<Topic> active = new HashSet<>();
         for (Verdict verdict : firing) {
             boolean returned = history.fired(verdict.topic());
-            if (Condition.CLUSTER_NOT_READY.isOf(verdict)) {
-                // Each outage has its own start, by which receivers tell it from the one before.
-                states.computeIfPresent(verdict.topic(), (topic, known) -> known.firing() ? known : null);
-            }
-            states.computeIfAbsent(verdict.topic(), topic -> new ConditionState(verdict, returned, now))
-                    .fire(verdict, returned, flapPeriod, now);
+
+            ConditionState state =
+                    states.computeIfAbsent(verdict.topic(), topic -> new ConditionState(verdict, returned, now));
+            state.trackRecovery(verdict, confirmation, now);
+            state.fire(verdict, returned, flapPeriod, now);
             active.add(verdict.topic());
             highest = Collections.max(List.of(highest, verdict.severity()));
         }
 
-        boolean outagePages = firing.stream()
-                .anyMatch(each -> Condition.CLUSTER_NOT_READY.isOf(each)
-                        && each.severity().pages());
+        boolean outagePages = firingOutage != null && firingOutage.severity().pages();
         PlannedWork windows = PlannedWork.at(file, now);
         for (ConditionState state : states.values()) {
             if (state.firing() && !active.contains(state.topic())) {
@@ -102,7 +116,7 @@ final class IncidentConditions {
                         && (firing.isEmpty() || state.severity().pages());
                 if (!needed
                         && !(state.isUnstable(flapPeriod, now) && isConfigured(state.topic()))
-                        && !isUnproven(state.topic(), !firing.isEmpty(), now)) {
+                        && !isUnproven(state.topic(), !firing.isEmpty() || firingOutage != null, now)) {
                     clear(state);
                 }
             }
@@ -120,7 +134,7 @@ final class IncidentConditions {
         Verdict latest = file.verdicts().of(topic.condition(), topic.subject());
         if (latest == null) {
             return now.isBefore(warmUpEnd)
-                    && !now.plus(OutageRule.warmUp(file.plan())).isBefore(warmUpEnd)
+                    && !now.plus(Interruption.warmUp(file.plan())).isBefore(warmUpEnd)
                     && isEvaluated(topic);
         }
         return switch (latest.state()) {
@@ -132,9 +146,7 @@ final class IncidentConditions {
     }
 
     private boolean isEvaluated(Topic topic) {
-        return enabled.test(topic.condition())
-                && !topic.condition().equals(Condition.CLUSTER_NOT_READY.key())
-                && isConfigured(topic);
+        return enabled.test(topic.condition()) && isConfigured(topic);
     }
 
     private boolean isConfigured(Topic topic) {
@@ -152,7 +164,7 @@ final class IncidentConditions {
 
     /** Members come and go during a long incident. Cleared conditions are dropped first, oldest first. */
     private void evict() {
-        while (states.size() > MAX_CONDITIONS) {
+        while (states.size() + (outage == null ? 0 : 1) > MAX_CONDITIONS) {
             Comparator<ConditionState> order = Comparator.comparing(ConditionState::firing)
                     .thenComparing(state -> state.firing() && state.severity().pages())
                     .thenComparing(ConditionState::since);
@@ -183,9 +195,9 @@ final class IncidentConditions {
     /** Returns the highest severity that is firing, or null if nothing is. */
     @Nullable
     Severity severity() {
-        return states.values().stream()
-                .filter(ConditionState::firing)
-                .map(ConditionState::severity)
+        return published().stream()
+                .filter(IncidentCondition::firing)
+                .map(IncidentCondition::severity)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
     }
@@ -197,7 +209,7 @@ final class IncidentConditions {
 
     /** Whether a condition keeps firing although its verdict does not, so that time alone can clear it. */
     boolean awaitsRecovery() {
-        return states.values().stream().anyMatch(state -> state.firing() && !state.active());
+        return states.values().stream().anyMatch(state -> state.firing() && (!state.active() || state.isReturning()));
     }
 
     List<IncidentCondition> published() {
@@ -206,8 +218,10 @@ final class IncidentConditions {
                 && universe.firing()
                 && !universe.planned()
                 && universe.severity().pages();
-        return states.values().stream()
-                .map(state -> state.published(universePages && isCoveredByUniverse(state)))
+        return Stream.concat(
+                        Stream.ofNullable(outage),
+                        states.values().stream()
+                                .map(state -> state.published(universePages && isCoveredByUniverse(state))))
                 .sorted(MOST_SEVERE_FIRST)
                 .toList();
     }
@@ -219,13 +233,13 @@ final class IncidentConditions {
                 && state.severity() == Severity.PAGE
                 && spec != null
                 && spec != Condition.UNIVERSE_INCIDENT
-                && spec != Condition.CLUSTER_NOT_READY
                 && spec.audience() == Audience.ON_CALL;
     }
 
     /** Forgets the conditions of a resolved incident, but not when they recovered. */
     void reset() {
         states.clear();
+        outage = null;
         highest = Severity.WARNING;
     }
 }

@@ -18,7 +18,6 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.StandingVerdicts;
-import io.quorumwatch.health.AgentLoad;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.BlindSpots;
@@ -26,6 +25,7 @@ import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.incident.StandingChores.Action;
 import io.quorumwatch.incident.diagnosis.CauseTracker;
+import io.quorumwatch.incident.diagnosis.PlannedWork;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.internal.ErrorBarrier;
@@ -67,7 +67,7 @@ public final class IncidentLifecycle {
     private final ErrorBarrier barrier;
     private final IncidentConditions conditions;
     private final StandingChores chores = new StandingChores();
-    private final OutageRule notReady = new OutageRule();
+    private final OutageTracker outage = new OutageTracker();
     private final AgentDelay delay = new AgentDelay();
     private CauseTracker causeTracker;
     private IncidentTimer timer = new IncidentTimer();
@@ -107,7 +107,7 @@ public final class IncidentLifecycle {
         ClusterMemory memory = snapshot.renamed(file.plan().watched());
         for (Verdict verdict : memory.standing()) {
             if (Condition.CLUSTER_NOT_READY.isOf(verdict)) {
-                notReady.restore(verdict, memory.at(), now);
+                outage.restore(verdict, memory.at(), now);
             } else {
                 accept(verdict.saidAt(now));
             }
@@ -115,6 +115,7 @@ public final class IncidentLifecycle {
         Incident incident = memory.open();
         if (incident != null) {
             conditions.restore(incident, now);
+            outage.restore(incident);
             timer.restore(incident, memory.at(), now);
             open = incident.withCauses(
                     barrier.call(CAUSE_FINDING, () -> causeTracker.resume(incident, now), this::undiagnosed));
@@ -124,6 +125,7 @@ public final class IncidentLifecycle {
     /** Makes a return of this resolved incident's conditions count as flapping, although another evaluation resolved it. */
     void restoreRecovery(Incident resolved) {
         conditions.restore(resolved, resolved.at());
+        outage.restore(resolved);
     }
 
     /** Returns what {@link #restore} needs. */
@@ -134,7 +136,7 @@ public final class IncidentLifecycle {
                 .filter(StandingVerdicts::stands)
                 .forEach(verdicts::add);
         verdicts.addAll(file.verdicts().counting());
-        Optional.ofNullable(notReady.snapshot(file.plan(), now)).ifPresent(verdicts::add);
+        Optional.ofNullable(outage.verdict(file.plan(), now)).ifPresent(verdicts::add);
         return ClusterMemory.of(file.plan(), now, open, verdicts);
     }
 
@@ -187,7 +189,8 @@ public final class IncidentLifecycle {
     /** Takes the readiness of the cluster, and the health of its DCS, from this agent's own report. */
     public void accept(HealthReport report) {
         accept(Readiness.of(report, file.plan().watched()));
-        agentOverloaded = AgentLoad.isOverloaded(report);
+        agentOverloaded = AgentDelay.isOverloaded(report);
+        delay.update(file.state(), readiness, agentOverloaded, report.generatedAt());
         // In a fleet, restart advice also knows a DCS that other agents watch, so a step cannot say that it refuses.
         DcsHealth own = DcsHealth.in(report);
         dcs = name -> Aggregate.partOf(report, name).isEmpty() ? null : own.doubt(name);
@@ -200,7 +203,7 @@ public final class IncidentLifecycle {
 
     /** Reports a pause of the agent or a jump of its clock, which must not count as an outage of the cluster. */
     public void skip(Duration gap) {
-        notReady.skip(gap);
+        outage.skip(gap);
         timer.skip(gap);
     }
 
@@ -219,14 +222,19 @@ public final class IncidentLifecycle {
                 && now.isBefore(evaluatedAt.plus(isUnchanged(now) ? UNCHANGED_REFRESH : REFRESH));
         return !readiness.ready()
                 || withheld
+                || outage.isDue(file.state(), now)
                 || (open != null
                         && (evidenceChanged
                                 || isUrgent()
                                 || !fresh
                                 || causeTracker.isConfirming()
-                                || notReady.isRecovering()
                                 || conditions.awaitsRecovery()
                                 || file.verdicts().anyHandedOver()));
+    }
+
+    /** Whether the cluster would have paged as unseen by now, and the overloaded agent must page in its place. */
+    boolean isPageWithheld(Instant now) {
+        return delay.withholdsPage(file.plan(), now);
     }
 
     /** Returns the open incident as of the last evaluation, or null. */
@@ -264,17 +272,20 @@ public final class IncidentLifecycle {
                 .filter(verdict -> !chores.postpones(verdict, now))
                 .toList();
         if (delay.explainsReadiness()) {
-            notReady.postpone();
+            outage.postpone();
         }
-        Verdict outage = notReady.evaluate(
-                file.plan(), OutageRule.anticipate(readiness, file.state().service(now), firing), firing, now);
-        List<Verdict> active =
-                Stream.concat(firing.stream(), Stream.ofNullable(outage)).toList();
+        outage.evaluate(file.state(), readiness, firing, expectsOutage(now), now);
+        IncidentCondition notReady = outage.condition(now);
+        List<Verdict> active = Stream.concat(
+                        firing.stream(),
+                        Stream.ofNullable(outage.verdict(file.plan(), now)).filter(Verdict::firing))
+                .toList();
         // An outage that nobody planned means that the work has gone wrong, so no window may hide its symptoms or pass
         // for its cause.
-        boolean unplanned = outage != null && outage.severity().pages() && !expectsOutage(now);
+        boolean unplanned =
+                notReady != null && notReady.unplanned() && notReady.severity().pages() && !notReady.recovering();
         file.declare(unplanned ? List.of() : windows);
-        conditions.update(active, readiness.ready(), now);
+        conditions.update(firing, notReady, readiness.ready(), now);
         Incident before = open;
         Action action = chores.update(
                 conditions.published(),
@@ -296,7 +307,7 @@ public final class IncidentLifecycle {
                 return null;
             }
             if (readiness.ready() && !expectsConditions(before, now)) {
-                timer.update(null, file.state(), List.of(), now);
+                timer.update(file.state(), List.of(), now);
                 List<RankedCause> concluded =
                         barrier.call(CAUSE_FINDING, () -> causeTracker.conclude(now), this::undiagnosed);
                 return resolve(before, concluded, Resolution.RECOVERED, now);
@@ -311,7 +322,7 @@ public final class IncidentLifecycle {
                         () -> ImpactRule.of(file.state(), readiness, now),
                         () -> new Impact(Impact.Service.UNKNOWN, Map.of()))
                 : before.impact();
-        timer.update(impact, file.state(), chores.timed(active), now);
+        timer.update(file.state(), chores.timed(active), now);
         Incident current = new Incident(
                 file.plan().watched(),
                 before == null ? Incident.idOf(file.plan().watched(), now) : before.id(),
@@ -326,7 +337,9 @@ public final class IncidentLifecycle {
                 null,
                 impact,
                 timer.durations(),
-                facts(action == Action.RESET_HISTORY ? null : before, impact, now));
+                facts(action == Action.RESET_HISTORY ? null : before, impact, now),
+                null,
+                outage.since(before == null ? now : before.openedAt()));
         boolean changed = before != null && (differs(before, current) || advice.changed());
         open = summarized(changed ? current.in(IncidentState.CHANGED) : current);
         return before == null || changed ? open : null;
@@ -372,9 +385,8 @@ public final class IncidentLifecycle {
     }
 
     private boolean expectsOutage(Instant now) {
-        return windows.stream()
-                .anyMatch(each ->
-                        each.outage() && each.isOn(file.plan().watched()) && each.hasBegun(now) && !each.isOver(now));
+        file.declare(windows);
+        return PlannedWork.at(file, now).underWay().stream().anyMatch(Maintenance::outage);
     }
 
     /** While nothing can be observed, the facts stay as they were, like the impact. */
@@ -409,7 +421,9 @@ public final class IncidentLifecycle {
                 null,
                 null,
                 timer.durations(),
-                facts(before, null, now));
+                facts(before, null, now),
+                null,
+                outage.since(before.openedAt()));
         open = null;
         conditions.reset();
         timer = new IncidentTimer();
@@ -425,6 +439,7 @@ public final class IncidentLifecycle {
         return before.severity() != after.severity()
                 || !before.conditions().equals(after.conditions())
                 || !Objects.equals(before.impact(), after.impact())
+                || !Objects.equals(before.outage(), after.outage())
                 || !IncidentFact.essentials(before.facts()).equals(IncidentFact.essentials(after.facts()))
                 || !ranking(before).equals(ranking(after));
     }

@@ -6,37 +6,45 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.Downtime;
+import io.quorumwatch.state.ServiceTimeline;
+import io.quorumwatch.state.ServiceTimeline.Period;
+import io.quorumwatch.state.ServiceTimeline.Totals;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the {@link Durations} of one incident. Pending periods count, because the fault was there; recovery periods do not. */
+/** Measures the {@link Durations} of one incident: its part of the cluster's timeline, and the time with any symptom. */
 final class IncidentTimer {
 
     /** A failover can be over this long before the first symptom of its fault. */
     private static final Duration LEAD_TIME = Duration.ofSeconds(10);
 
-    private final Periods down = new Periods();
-    private final Periods unseen = new Periods();
-    private final Periods degraded = new Periods();
+    /** What earlier agents measured. */
+    private Durations restored = Durations.ZERO;
+
+    private boolean restoredInOutage;
+    private @Nullable Instant restoredAt;
     private @Nullable Instant startedAt;
-    private @Nullable Instant updatedAt;
 
-    /** The time before this is accounted for, or was not watched. */
-    private Instant watchedSince = Instant.MIN;
+    /** The totals of the timeline before the incident, and now. */
+    private @Nullable Totals before;
 
-    private boolean wasDegraded;
-    private boolean conditionMeantOutage;
-    private int restoredOutages;
+    private Totals latest = Totals.ZERO;
+
+    private long degradedMs;
+
+    /** The start of the present time with symptoms; null without any. */
+    private @Nullable Instant degradedSince;
+
+    /** The degraded time before this is accounted for, or was not watched. */
+    private Instant countedUntil = Instant.MIN;
+
+    private Instant updatedAt = Instant.MIN;
 
     /** Continues an incident that an earlier agent watched until the given time. */
     void restore(Incident incident, Instant watchedUntil, Instant now) {
@@ -44,54 +52,66 @@ final class IncidentTimer {
                 incident.durations(), new Durations(0, millis(incident.openedAt(), incident.at())));
         Impact impact = incident.impact();
         long unrecorded = millis(incident.at(), watchedUntil);
-        boolean wasDown = impact != null && impact.service() == Impact.Service.NOT_SERVING;
-        restoredOutages = stored.outages();
-        // An outage that continues is counted again.
-        down.restore(stored.downMs() + (wasDown ? unrecorded : 0), stored.outages() - (wasDown ? 1 : 0), now);
-        unseen.restore(stored.unseenMs() + millis(watchedUntil, now), 0, now);
-        degraded.restore(stored.degradedMs() + unrecorded, 0, now);
+        restoredInOutage = impact != null && impact.service() == Impact.Service.NOT_SERVING;
+        restored = new Durations(
+                stored.downMs() + (restoredInOutage ? unrecorded : 0),
+                stored.degradedMs() + unrecorded,
+                stored.unseenMs() + millis(watchedUntil, now),
+                stored.outages());
         startedAt = incident.openedAt();
-        watchedSince = now;
+        restoredAt = now;
+        countedUntil = now;
     }
 
-    /** Leaves out a pause of the agent, or a jump of its clock. The cluster's state records a pause as unseen time. */
+    /** Leaves out a pause of the agent, or a jump of its clock. The timeline has a pause as unseen time. */
     void skip(Duration gap) {
-        if (updatedAt == null || startedAt == null) {
-            return;
+        if (before != null && startedAt != null) {
+            endDegradedTime();
+            updatedAt = updatedAt.plus(gap);
+            countedUntil = updatedAt;
+            startedAt = gap.isNegative() ? startedAt.plus(gap) : startedAt;
         }
-        watchedSince = updatedAt.plus(gap);
-        if (gap.isNegative()) {
-            Stream.of(down, unseen, degraded).forEach(periods -> periods.restart(watchedSince));
-            startedAt = startedAt.plus(gap);
-        }
-        updatedAt = watchedSince;
     }
 
-    /** Counts the time until now. The impact is null once the incident resolves. */
-    void update(@Nullable Impact impact, ClusterState state, List<Verdict> firing, Instant now) {
-        List<Verdict> symptoms = firing.stream()
+    /** Counts the time until now. Pending periods count, because the fault was there; recovery periods do not. */
+    void update(ClusterState state, List<Verdict> firing, Instant now) {
+        ServiceTimeline timeline = state.timeline();
+        List<Period> periods = timeline.periods();
+        // A warning about an expiry can be dated long before the cluster was first seen.
+        Instant watchedSince = periods.isEmpty() ? Instant.MIN : periods.get(0).from();
+        Optional<Instant> since = firing.stream()
                 .filter(verdict -> !verdict.recovering() && !awaitsStability(verdict, state, now))
-                .toList();
-        Instant since = earliest(symptoms.stream(), now);
-        startedAt = Instants.earlier(since, Objects.requireNonNullElse(startedAt, now));
-        for (Downtime.Period period : state.downtime().periods()) {
-            if (period.until().isAfter(startedAt.minus(LEAD_TIME))) {
-                (period.unseen() ? unseen : down).add(period.from(), period.until());
-                if (!period.unseen()) {
-                    degraded.add(period.from(), period.until());
-                }
-            }
-        }
-        boolean conditionMeansOutage = impact != null
-                && impact.service() == Impact.Service.NOT_SERVING
-                && !state.service(now).fails();
-        Instant outageSince = earliest(
-                symptoms.stream().filter(verdict -> ImpactRule.meansOutage(state.plan(), verdict.condition())), now);
-        count(down, conditionMeantOutage, conditionMeansOutage ? outageSince : null, now);
-        count(degraded, wasDegraded, symptoms.isEmpty() ? null : since, now);
-        conditionMeantOutage = conditionMeansOutage;
-        wasDegraded = !symptoms.isEmpty();
+                .map(verdict -> Instants.later(watchedSince, verdict.since()))
+                .min(Comparator.naturalOrder());
+        startedAt = Instants.earlier(since.orElse(now), startedAt(now));
+        Totals earlier =
+                timeline.totalsUntil(restoredAt != null ? restoredAt : onset(periods, startedAt.minus(LEAD_TIME)));
+        before = before == null ? earlier : before.min(earlier);
+        latest = timeline.totals();
         updatedAt = now;
+        if (since.isEmpty()) {
+            endDegradedTime();
+        } else {
+            Instant from = Instants.later(countedUntil, since.get());
+            degradedSince = Instants.earlier(from, Objects.requireNonNullElse(degradedSince, from));
+        }
+    }
+
+    /** The start of the period that includes this time, so that an outage counts whole. */
+    private static Instant onset(List<Period> periods, Instant time) {
+        return periods.stream()
+                .filter(period -> period.until().isAfter(time))
+                .map(Period::from)
+                .findFirst()
+                .orElse(time);
+    }
+
+    private void endDegradedTime() {
+        if (degradedSince != null) {
+            degradedMs += millis(degradedSince, updatedAt);
+            degradedSince = null;
+            countedUntil = updatedAt;
+        }
     }
 
     /** When the first symptom began. */
@@ -100,21 +120,15 @@ final class IncidentTimer {
     }
 
     Durations durations() {
+        Totals base = Objects.requireNonNullElse(before, latest);
+        long down = restored.downMs() + latest.downMs() - base.downMs();
+        long degraded =
+                restored.degradedMs() + degradedMs + (degradedSince == null ? 0 : millis(degradedSince, updatedAt));
         return new Durations(
-                down.millis(),
-                Math.max(down.millis(), degraded.millis()),
-                unseen.millis(),
-                Math.max(restoredOutages, down.count()));
-    }
-
-    /** {@code since} is the start of the current period, or null if there is none. */
-    private void count(Periods periods, boolean wasRunning, @Nullable Instant since, Instant now) {
-        if (wasRunning && updatedAt != null) {
-            periods.add(updatedAt, now);
-        }
-        if (since != null) {
-            periods.add(Instants.later(watchedSince, since), now);
-        }
+                down,
+                Math.max(down, degraded),
+                restored.unseenMs() + latest.unseenMs() - base.unseenMs(),
+                restored.outages() + Math.max(0, latest.outages() - base.outages() - (restoredInOutage ? 1 : 0)));
     }
 
     /** These conditions fire until their member has served for a while, which is a recovery period too. */
@@ -125,67 +139,7 @@ final class IncidentTimer {
                 && state.serving(member, now).serves();
     }
 
-    private static Instant earliest(Stream<Verdict> verdicts, Instant now) {
-        return verdicts.map(Verdict::since).min(Comparator.naturalOrder()).orElse(now);
-    }
-
     private static long millis(Instant from, Instant to) {
         return Math.max(0, Duration.between(from, to).toMillis());
-    }
-
-    /** Adds up periods that may overlap or be reported again, and counts no moment twice. */
-    private static final class Periods {
-
-        private static final int MAX_KEPT = 64;
-
-        private final NavigableMap<Instant, Instant> untilByFrom = new TreeMap<>();
-        private Instant floor = Instant.MIN;
-        private long millisBeforeFloor;
-        private int countBeforeFloor;
-
-        void restore(long millis, int count, Instant now) {
-            untilByFrom.clear();
-            millisBeforeFloor = millis;
-            countBeforeFloor = Math.max(0, count);
-            floor = now;
-        }
-
-        /** Keeps the totals, and counts only from this time on. */
-        void restart(Instant from) {
-            restore(millis(), count(), from);
-        }
-
-        void add(Instant start, Instant end) {
-            Instant from = Instants.later(floor, start);
-            Instant until = end;
-            if (!until.isAfter(from)) {
-                return;
-            }
-            for (Map.Entry<Instant, Instant> other = untilByFrom.floorEntry(until);
-                    other != null && !other.getValue().isBefore(from);
-                    other = untilByFrom.floorEntry(until)) {
-                from = Instants.earlier(from, other.getKey());
-                until = Instants.later(until, other.getValue());
-                untilByFrom.remove(other.getKey());
-            }
-            untilByFrom.put(from, until);
-            if (untilByFrom.size() > MAX_KEPT) {
-                Map.Entry<Instant, Instant> oldest = untilByFrom.pollFirstEntry();
-                millisBeforeFloor += IncidentTimer.millis(oldest.getKey(), oldest.getValue());
-                countBeforeFloor++;
-                floor = oldest.getValue();
-            }
-        }
-
-        long millis() {
-            return millisBeforeFloor
-                    + untilByFrom.entrySet().stream()
-                            .mapToLong(each -> IncidentTimer.millis(each.getKey(), each.getValue()))
-                            .sum();
-        }
-
-        int count() {
-            return countBeforeFloor + untilByFrom.size();
-        }
     }
 }

@@ -71,6 +71,7 @@ public final class IncidentTracker extends VerticleBase {
     private List<ClusterMemory> restored = List.of();
     private @Nullable Instant lastRun;
     private volatile Instant workedAt = Instant.MIN;
+    private volatile int withheldPages;
 
     /**
      * Creates the verticle.
@@ -149,6 +150,11 @@ public final class IncidentTracker extends VerticleBase {
         return workedAt;
     }
 
+    /** Returns for how many clusters this overloaded agent must page, because it has skipped their scrapes. */
+    public int withheldPages() {
+        return withheldPages;
+    }
+
     private void accept(TableChange change) {
         TrackedCluster cluster = clusters.get(change.update().watched());
         if (cluster != null) {
@@ -165,6 +171,9 @@ public final class IncidentTracker extends VerticleBase {
                 enqueue(name);
             }
         });
+        withheldPages = (int) clusters.values().stream()
+                .filter(cluster -> cluster.lifecycle().isPageWithheld(now))
+                .count();
         if (queue.isEmpty()) {
             worked(now);
         }

@@ -15,6 +15,7 @@ import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
+import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.VerdictEntry;
 import io.quorumwatch.state.VerdictTable;
@@ -56,7 +57,9 @@ final class ClusterMeters {
 
     private MeteredCluster cluster;
     private @Nullable ClusterState state;
-    private @Nullable ServiceTime serviceTime;
+    private final ServiceTime serviceTime = new ServiceTime();
+    private ServiceTimeline timeline = ServiceTimeline.EMPTY;
+    private Instant readingsExpireAt = Instant.MAX;
     private VerdictTable table = VerdictTable.EMPTY;
     private long succeeded;
     private long bytes = -1;
@@ -92,9 +95,8 @@ final class ClusterMeters {
         if (!members().contains(reading.member())) {
             return;
         }
-        Instant at = reading.answeredAt();
-        serviceTime = serviceTime == null ? new ServiceTime(at) : serviceTime;
-        serviceTime.update(next.service(at), at, next.serviceValidity());
+        timeline = next.timeline();
+        readingsExpireAt = reading.answeredAt().plus(next.serviceValidity());
         Instant expiry = reading.status().certificateExpiry();
         for (ClientCheck check : reading.status().checks()) {
             ClientCheck.ServerCertificate presented = check.serverCertificate();
@@ -280,7 +282,12 @@ final class ClusterMeters {
 
     /** Empty before the first scrape, and for the agent itself. */
     Map<String, Double> serviceSeconds(Instant now) {
-        return serviceTime == null ? Map.of() : serviceTime.seconds(now);
+        Instant until = timeline.until();
+        if (until == null) {
+            return Map.of();
+        }
+        return serviceTime.seconds(
+                timeline.totals(), now.isAfter(readingsExpireAt) ? Duration.between(until, now) : Duration.ZERO);
     }
 
     RoundTally rounds() {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param alias the name under which receivers know the cluster; it outlasts a rename
  * @param audience null for a webhook
  * @param outage whether it is the alert of an outage
- * @param outageStart when that outage began, if it must be distinguished from the one before; otherwise null
+ * @param outageStart when that outage began or escalated, if its alert must be distinguished from the one before; otherwise null
  * @param content the incident, reduced to the conditions that this alert reports; resolved if the alert should be closed
  * @param labels the cluster's labels, kept so that a removed cluster's resolution is routed like its page
  * @param shared the agent's labels when the alert opened. They are part of its identity, so it keeps them to its end
@@ -93,7 +93,7 @@ record Alert(
                 extended);
     }
 
-    Alert withOutageStart(Instant start) {
+    Alert withOutageStart(@Nullable Instant start) {
         return new Alert(alias, audience, outage, start, content, labels, shared, news, revision, firedAt, extended);
     }
 

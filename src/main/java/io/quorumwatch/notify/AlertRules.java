@@ -188,7 +188,9 @@ record AlertRules(Receiver receiver, Incident incident, ClusterContext context, 
                 null,
                 incident.impact(),
                 incident.durations(),
-                incident.facts());
+                incident.facts(),
+                null,
+                incident.outage());
     }
 
     private static IncidentCondition atMost(Severity limit, IncidentCondition condition) {

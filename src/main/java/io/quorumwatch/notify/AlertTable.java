@@ -1,7 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
@@ -95,7 +95,11 @@ final class AlertTable {
 
     /** Makes the cluster's alerts match the latest state of its incident. New ones are not sent before {@code heldUntilNanos}. */
     void update(Incident incident, ClusterContext context, long heldUntilNanos) {
-        AlertRules rules = new AlertRules(receiver, incident, context, isOutageApart(incident, context));
+        Outage outage = Outage.of(incident);
+        boolean outageApart = outage != null
+                && integration.channels().contains(Channel.OUTAGE)
+                && !olderAgents(incident, context).shareOnCallAlert(outage);
+        AlertRules rules = new AlertRules(receiver, incident, context, outageApart);
         integration.channels().forEach(channel -> reconcile(rules, incident, context.alias(), channel, heldUntilNanos));
         if (integration.channels().contains(Channel.INCIDENT)) {
             resolveSuperseded(incident, context.alias());
@@ -103,32 +107,8 @@ final class AlertTable {
         receipts.confirm(of(context.alias()));
     }
 
-    /**
-     * Whether the outage has an alert of its own. It has none if the on-call alert pages for this outage and for nothing older, which is
-     * what agents before 0.5.0 send. A second identity would wake the person twice.
-     */
-    private boolean isOutageApart(Incident incident, ClusterContext context) {
-        IncidentCondition outage = Outages.conditionOf(incident);
-        if (!integration.channels().contains(Channel.OUTAGE)
-                || outage == null
-                || !outage.severity().pages()) {
-            return false;
-        }
-        if (!outage.firing()
-                || pages(incident, context, Channel.OUTAGE)
-                || Outages.followsAnotherPage(incident, context.conditions())) {
-            return true;
-        }
-        return !receipts.gate().hasAgentsWithoutOutageAlerts() && !pages(incident, context, Channel.ON_CALL);
-    }
-
-    private boolean pages(Incident incident, ClusterContext context, Channel channel) {
-        Delivery own = get(context.alias(), channel.key());
-        if (own != null) {
-            return !own.alert.resolved() && own.alert.severity().pages();
-        }
-        Receipts.Receipt sent = receipts.open(incident, channel);
-        return sent != null && sent.severity().pages() && !sent.at().isBefore(incident.openedAt());
+    private OlderAgents olderAgents(Incident incident, ClusterContext context) {
+        return new OlderAgents(receipts.gate(), of(context.alias()), incident, context.conditions());
     }
 
     /**
@@ -158,22 +138,20 @@ final class AlertTable {
         Delivery delivery = get(alias, slot);
         Receipts.Receipt sent = delivery == null || delivery.alert.resolved() ? receipts.open(incident, channel) : null;
         if (sent != null && isUnknownHere(sent, alias, channel, slot)) {
-            delivery = addOpen(rules.adopt(channel, sent.severity(), sent.at()));
+            Alert adopted = rules.adopt(channel, sent.severity(), sent.at());
+            delivery = addOpen(channel.outage() ? adopted.withOutageStart(outageStart(rules, null)) : adopted);
         }
         Alert next = rules.next(channel, delivery == null || delivery.alert.resolved() ? null : delivery.alert);
         if (next == null) {
             return;
         }
-        if (delivery != null && channel.outage() && delivery.alert.resolved() && delivery.opened) {
-            // Until the earlier outage is resolved, its acknowledgement also covers a new trigger with the same key.
-            Delivery earlier = new Delivery(EARLIER_OUTAGE, delivery.alert);
-            earlier.opened = true;
-            earlier.destination = delivery.destination;
-            save(earlier);
-            delivery.opened = false;
+        if (channel.outage() && !next.resolved()) {
+            next = next.withOutageStart(outageStart(rules, delivery));
+            if (delivery != null && !integration.expiresAlerts()) {
+                resolveEarlierOutage(delivery, next);
+            }
         }
         if (delivery == null) {
-            next = apartFromEarlierOutage(next);
             delivery = new Delivery(slot, next);
             delivery.heldUntilNanos = heldUntilNanos;
 
@@ -195,21 +173,44 @@ final class AlertTable {
         set(delivery, next);
         for (Delivery retired : of(alias)) {
             if (retired.retired && retired.alert.channel().equals(channel)) {
-                set(retired, next);
+                set(retired, next.withOutageStart(retired.alert.outageStart()));
             }
         }
     }
 
-    /**
-     * Alertmanager misses that an alert has ended and returned between two notifications of its group, so an outage that soon follows
-     * another gets other labels. A first one does not, because the sides of a split fleet would disagree on its start.
-     */
-    private Alert apartFromEarlierOutage(Alert opening) {
-        IncidentCondition outage = Outages.conditionOf(opening.content());
-        boolean follows = integration.expiresAlerts()
-                && opening.outage()
-                && of(opening.alias()).stream().anyMatch(each -> each.alert.outage() && each.alert.resolved());
-        return follows && outage != null ? opening.withOutageStart(outage.since()) : opening;
+    /** An open alert keeps its identity until the outage's own changes, so that the last upgrade in a fleet wakes nobody. */
+    private @Nullable Instant outageStart(AlertRules rules, @Nullable Delivery delivery) {
+        Instant start = Outages.alertStart(rules.incident(), integration);
+        boolean mixedFleet = receipts.gate().hasAgentsWithoutOutageIdentity();
+        if (delivery != null && !delivery.alert.resolved()) {
+            boolean unchanged =
+                    mixedFleet || Objects.equals(start, Outages.alertStart(delivery.alert.content(), integration));
+            return unchanged ? delivery.alert.outageStart() : start;
+        }
+        if (mixedFleet) {
+            return integration.expiresAlerts()
+                    ? olderAgents(rules.incident(), rules.context()).outageStart()
+                    : null;
+        }
+        return start;
+    }
+
+    /** Until the alert that this one replaces is resolved, its acknowledgement covers every later trigger with its key. */
+    private void resolveEarlierOutage(Delivery delivery, Alert next) {
+        Alert before = delivery.alert;
+        if (delivery.opened && (before.resolved() || !Objects.equals(before.outageStart(), next.outageStart()))) {
+            Alert resolved = before.resolved()
+                    ? before
+                    : before.resolve(
+                            next.content().at().minusMillis(1),
+                            null,
+                            before.content().causes());
+            Delivery earlier = new Delivery(EARLIER_OUTAGE, resolved);
+            earlier.opened = true;
+            earlier.destination = delivery.destination;
+            save(earlier);
+            delivery.opened = false;
+        }
     }
 
     /** Whether another agent opened the alert while this one had no record of it, or after the resolution that this one still holds. */

@@ -27,11 +27,13 @@ final class AlertText {
 
     private AlertText() {}
 
-    /** Has no incident id or time, so that agents agree on it even when they cannot reach each other. */
+    /** Has no incident id, and a time only once an outage has escalated, so that agents agree on it even when they cannot reach each other. */
     static String dedupKey(Alert alert) {
         Channel channel = alert.channel();
+        Instant outageStart = alert.outageStart();
         return "quorumwatch/" + alert.alias() + installation(alert)
-                + (channel.equals(Channel.INCIDENT) || channel.equals(Channel.ON_CALL) ? "" : "/" + channel.key());
+                + (channel.equals(Channel.INCIDENT) || channel.equals(Channel.ON_CALL) ? "" : "/" + channel.key())
+                + (outageStart == null ? "" : "/" + outageStart.getEpochSecond());
     }
 
     /** Returns the part of the deduplication key that holds {@code notify.labels}, such as {@code /env=prod,site=eu}; empty without any. */

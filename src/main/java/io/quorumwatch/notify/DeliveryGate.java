@@ -29,6 +29,11 @@ public interface DeliveryGate {
         return false;
     }
 
+    /** Whether an agent before 0.6.0 is connected, which derives the identity of an outage alert from its own deliveries. */
+    default boolean hasAgentsWithoutOutageIdentity() {
+        return false;
+    }
+
     /** Whether this agent is the one that reports {@link #missingAgents}. */
     default boolean isFirst() {
         return true;

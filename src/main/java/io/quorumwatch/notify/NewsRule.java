@@ -1,8 +1,10 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.config.ClusterConfig;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +75,18 @@ record NewsRule(boolean everyChange, Duration absenceGrace) {
         boolean renamed =
                 next.channel().equals(Channel.INCIDENT) && !before.watched().equals(after.watched());
         // An unplanned outage lifts every window, and its page has said so.
-        return renamed || (leftWindow(before, after) && !Outages.pages(before));
+        return renamed
+                || (next.channel().includes(Audience.ON_CALL) && hasEscalated(before, after))
+                || (leftWindow(before, after) && !Outages.pages(before));
+    }
+
+    private static boolean hasEscalated(Incident before, Incident after) {
+        Outage earlier = before.outage();
+        Outage outage = after.outage();
+        return outage != null
+                && outage.open()
+                && !Objects.equals(
+                        outage.escalatedAt(), earlier == null || !earlier.open() ? null : earlier.escalatedAt());
     }
 
     /** Returns how long each difference from the latest message must last to be news. */

@@ -3,8 +3,9 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.Timing;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an incident's outage. Every outage has the condition {@code cluster-not-ready}, which only an outage window silences. */
@@ -41,16 +42,15 @@ final class Outages {
         return isDown(incident) && !incident.severity().pages();
     }
 
-    /** Whether something else paged before the outage began, so that on-call may have acknowledged the cluster's alert. */
-    static boolean followsAnotherPage(Incident incident, ConditionLookup lookup) {
-        IncidentCondition outage = conditionOf(incident);
-        return outage != null
-                && incident.conditions().stream()
-                        .filter(each -> each.severity().pages() && Channel.ON_CALL.includes(lookup.audience(each)))
-                        .anyMatch(each -> each.since()
-                                .isBefore(
-                                        lookup.meansOutage(each)
-                                                ? outage.since().minus(Timing.SOON)
-                                                : outage.since()));
+    /**
+     * Returns what distinguishes the outage's alert from the one before it, or null. A first outage has nothing, so that both sides of a
+     * split fleet agree on it. A receiver that gets each resolution at once needs it only for an alert that replaces an open one.
+     */
+    static @Nullable Instant alertStart(Incident incident, Integration integration) {
+        Outage outage = incident.outage();
+        if (outage == null) {
+            return null;
+        }
+        return outage.repeated() && integration.expiresAlerts() ? outage.alertStart() : outage.escalatedAt();
     }
 }

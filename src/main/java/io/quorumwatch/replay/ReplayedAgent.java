@@ -147,7 +147,8 @@ final class ReplayedAgent {
     void accept(MemberReading reading, List<Approval> approvals) {
         Cluster cluster = cluster(reading.watched());
         moveTo(Instants.later(now, reading.answeredAt()));
-        cluster.state = cluster.state.with(reading, approvals);
+        cluster.state = cluster.state.with(
+                reading, approvals, snapshot(reading.watched()).serviceFindings());
         aggregation.accept(cluster.state, now);
         boolean unused = cluster.incidents.accept(cluster.state);
         evaluate(cluster, evaluator -> evaluator.accept(cluster.state, now, nanos()));
@@ -166,6 +167,17 @@ final class ReplayedAgent {
             cluster.incidents.skip(Duration.ofMillis(pause.lostMillis()));
         }
         aggregation.health().accept(pause);
+    }
+
+    /** Continues after a pause in which nothing was evaluated. */
+    void resumeAfter(AgentDoubt pause) {
+        aggregation.health().skip(now, pause.at());
+        moveTo(pause.at());
+        pause(pause);
+    }
+
+    HealthReport health() {
+        return aggregation.health().report(now);
     }
 
     /** Evaluates at every deadline before the given time. */

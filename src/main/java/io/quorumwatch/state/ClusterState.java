@@ -36,6 +36,7 @@ public final class ClusterState {
     private final PictureHistory pictures;
     private final Instant lastElection;
     private final List<Approval> approvals;
+    private final ServiceFindings findings;
     private final Departures departures;
     private final @Nullable Instant steadySince;
 
@@ -68,6 +69,7 @@ public final class ClusterState {
         this.history = history.retain(positions.keySet());
         this.lastElection = lastElection;
         this.approvals = approvals;
+        this.findings = ServiceFindings.NONE;
         this.departures = departures;
         this.steadySince = null;
         this.serving = serving;
@@ -75,7 +77,13 @@ public final class ClusterState {
         this.pictures = pictures == null ? PictureHistory.initial(this) : pictures.withPlan(this);
     }
 
-    private ClusterState(ClusterState before, int position, MemberReading received, List<Approval> approvals) {
+    private ClusterState(
+            ClusterState before,
+            int position,
+            MemberReading received,
+            List<Approval> approvals,
+            ServiceFindings findings) {
+        this.findings = findings;
         this.approvals = List.copyOf(approvals);
         Instant at = received.answeredAt();
         plan = before.plan;
@@ -115,6 +123,7 @@ public final class ClusterState {
         service = before.service.with(this, at);
         boolean routine = repeats
                 && service.service().equals(before.service.service())
+                && timeline().kind() == before.timeline().kind()
                 && served.get(position)
                         .serving()
                         .equals(before.serving.get(position).serving());
@@ -147,8 +156,13 @@ public final class ClusterState {
 
     /** The state after a reading, with the restarts that are approved now. */
     public ClusterState with(MemberReading next, List<Approval> approved) {
+        return with(next, approved, findings);
+    }
+
+    /** The state after a reading, with the restarts that are approved now and the watchers' latest findings. */
+    public ClusterState with(MemberReading next, List<Approval> approved, ServiceFindings found) {
         Integer position = positions.get(next.member());
-        return position == null ? this : new ClusterState(this, position, next, approved);
+        return position == null ? this : new ClusterState(this, position, next, approved, found);
     }
 
     /** The state under another plan. Members with an unchanged configuration keep their history. */
@@ -240,9 +254,14 @@ public final class ClusterState {
         return service.at(now, serviceValidity());
     }
 
-    /** When the cluster was recently down, or could not be seen. */
-    public Downtime downtime() {
-        return service.downtime();
+    /** When the cluster served, was down or could not be seen. */
+    public ServiceTimeline timeline() {
+        return service.recorder().timeline();
+    }
+
+    /** What the watchers had found before the latest reading. */
+    public ServiceFindings findings() {
+        return findings;
     }
 
     /** Whether leaders keep falling, or members only remember one: all are visible, and none has a leader that counts. */

@@ -9,6 +9,7 @@ import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PauseDetector;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,11 +38,20 @@ public final class ClusterStateTracker extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        return LocalChannel.APPROVALS
-                .subscribe(
-                        vertx.eventBus(),
-                        all -> approvals = all.stream().collect(Collectors.groupingBy(Approval::cluster)))
-                .completion();
+        EventBus bus = vertx.eventBus();
+        return Future.join(
+                LocalChannel.APPROVALS
+                        .subscribe(
+                                bus, all -> approvals = all.stream().collect(Collectors.groupingBy(Approval::cluster)))
+                        .completion(),
+                LocalChannel.FINDINGS.subscribe(bus, this::useFindings).completion());
+    }
+
+    private void useFindings(ServiceFindings.Update update) {
+        Tracked tracked = clusters.get(update.cluster());
+        if (tracked != null) {
+            tracked.findings = update.findings();
+        }
     }
 
     /** Tracks exactly these clusters from now on. May be called from any thread. */
@@ -78,6 +88,7 @@ public final class ClusterStateTracker extends VerticleBase {
         private final ServingPublisher serving = new ServingPublisher(vertx.eventBus());
         private final MessageConsumer<MemberReading> readings;
         private ClusterState state;
+        private ServiceFindings findings = ServiceFindings.NONE;
 
         Tracked(WatchPlan plan) {
             state = ClusterState.initial(plan);
@@ -95,7 +106,7 @@ public final class ClusterStateTracker extends VerticleBase {
                     && at.isBefore(now.plus(PauseDetector.JUMP))) {
                 ClusterState before = state;
                 state = before.with(
-                        reading, approvals.getOrDefault(before.plan().watched(), List.of()));
+                        reading, approvals.getOrDefault(before.plan().watched(), List.of()), findings);
                 publisher.accept(state);
                 serving.accept(before, state);
             }

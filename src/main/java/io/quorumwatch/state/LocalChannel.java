@@ -29,6 +29,10 @@ public final class LocalChannel<T> {
      */
     public static final LocalChannel<List<Approval>> APPROVALS = new LocalChannel<>("quorumwatch.internal.approvals");
 
+    /** From the aggregator to the state tracker, after each update of a cluster that has findings, and once when it has none any more. */
+    public static final LocalChannel<ServiceFindings.Update> FINDINGS =
+            new LocalChannel<>("quorumwatch.internal.findings");
+
     private static final LocalCodec CODEC = new LocalCodec();
     private static final DeliveryOptions LOCAL =
             new DeliveryOptions().setLocalOnly(true).setCodecName(CODEC.name());

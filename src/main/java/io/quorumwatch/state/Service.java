@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Word;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +18,17 @@ public record Service(@Nullable Reason reason, @Nullable Instant since) {
     /** A cluster that has not been scraped. */
     public static final Service NOT_SCRAPED = new Service(Reason.NOT_SCRAPED, null);
 
+    /** The longest pause of the agent across which an answer is kept. */
+    public static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
     /** Why a cluster is not known to serve. */
     public enum Reason implements Word {
         /** It served until a moment ago, and an election may be under way. */
         UNCONFIRMED(false),
         /** Monitoring has only just begun. */
         NOT_SCRAPED(false),
+        /** The agent keeps pausing, and has had no proof for longer than an election takes. */
+        STALE(false),
         /** The members that the agent cannot see are enough to serve. */
         CANNOT_SEE(false),
         /** It has not served since monitoring began, and its members are starting. */

@@ -1,69 +1,100 @@
 package io.quorumwatch.state;
 
-import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.Service.Reason;
 import io.quorumwatch.state.ServiceEvidence.Proof;
+import io.quorumwatch.state.TimelineRecorder.Evidence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives a cluster's {@link Service} from its readings. Immutable.
+ * Derives a cluster's {@link Service} and its timeline from its readings. Immutable.
  *
  * <p>A cluster stops being ready when proof has been missing for longer than an election takes, or as soon as no member serves. Only proof
  * makes it ready again.
  *
  * @param readAt the time of the latest reading; null at first and after a jump of the clock
- * @param settlesAt until then a lack of proof means nothing, because the agent has had none since it started or resumed
+ * @param resumedAt the first reading after the agent started or was paused; null once there has been proof since
  */
-record ServiceHistory(Service service, @Nullable Instant readAt, Instant settlesAt, Downtime downtime) {
+record ServiceHistory(
+        Service service, @Nullable Instant readAt, @Nullable Instant resumedAt, TimelineRecorder recorder) {
 
-    static final ServiceHistory NONE = new ServiceHistory(Service.NOT_SCRAPED, null, Instant.MIN, Downtime.NONE);
+    static final ServiceHistory NONE = new ServiceHistory(Service.NOT_SCRAPED, null, null, TimelineRecorder.NONE);
 
     /** Returns the history after the latest reading, which the cluster state already contains. */
     ServiceHistory with(ClusterState cluster, Instant now) {
-        WatchPlan plan = cluster.plan();
-        boolean resumed =
-                readAt == null || now.isAfter(readAt.plus(plan.cluster().readingsLast()));
-        Instant settled = resumed ? now.plus(plan.tellsAfter()) : settlesAt;
-        ServiceEvidence evidence = new ServiceEvidence(cluster, now);
-        Proof proof = evidence.proof();
-        Downtime before = resumed && readAt != null ? downtime.withPause(readAt, now) : downtime;
-        if (proof == Proof.PROVEN) {
-            return new ServiceHistory(
-                    service.serves() && !resumed ? service : new Service(null, now),
-                    now,
-                    Instant.MIN,
-                    before.with(cluster, Downtime.Evidence.SERVES, service, now));
-        }
-        boolean restarts = service.serves() || (service.ready() && (resumed || proof == Proof.HEARSAY));
-        Instant since = restarts ? now : Objects.requireNonNullElse(service.since(), now);
-        Reason reason;
-        if (now.isBefore(settled)) {
-            reason = service.ready() ? Reason.UNCONFIRMED : service.reason();
-        } else if (service.ready() && now.isBefore(since.plus(evidence.allowance())) && evidence.anyMemberServes()) {
-            reason = Reason.UNCONFIRMED;
-        } else {
-            reason = evidence.reason();
-        }
-        Service next = new Service(reason, since);
-        Downtime.Evidence shown =
-                now.isBefore(settled) ? Downtime.Evidence.UNDECIDED : withoutAllowance(cluster, next, evidence, proof);
-        return new ServiceHistory(next, now, settled, before.with(cluster, shown, service, now));
+        boolean resumes = readAt == null
+                || now.isAfter(readAt.plus(cluster.plan().cluster().readingsLast()));
+        return (resumes ? resumed(cluster, now) : this).read(cluster, now);
     }
 
-    private static Downtime.Evidence withoutAllowance(
+    private ServiceHistory resumed(ClusterState cluster, Instant now) {
+        boolean outdated = readAt != null
+                && now.isAfter(readAt.plus(cluster.serviceValidity()).plus(Service.MAX_PAUSE));
+        Service kept = service.serves() ? new Service(Reason.UNCONFIRMED, now) : service;
+        return new ServiceHistory(outdated ? Service.NOT_SCRAPED : kept, readAt, now, recorder.withGap(now));
+    }
+
+    private ServiceHistory read(ClusterState cluster, Instant now) {
+        ServiceEvidence evidence = new ServiceEvidence(cluster, now);
+        Proof proof = evidence.proof();
+        if (proof == Proof.PROVEN
+                || (cluster.findings().roundProvesService(cluster, now) && showsTooLittle(cluster, evidence))) {
+            Service proven = service.serves() ? service : new Service(null, now);
+            return new ServiceHistory(
+                    proven, now, null, recorder.with(cluster, Evidence.SERVES, service.reason(), now));
+        }
+        boolean restarts = service.serves() || (service.ready() && proof == Proof.HEARSAY);
+        Instant since = restarts ? now : Objects.requireNonNullElse(service.since(), now);
+        boolean allowed = service.ready() && now.isBefore(since.plus(evidence.allowance()));
+        if (isSettling(cluster, evidence, since, now)) {
+            boolean expired = service.ready()
+                    && !allowed
+                    && !now.isBefore(since.plus(cluster.plan().tellsAfter()));
+            Service kept = new Service(expired ? Reason.STALE : service.reason(), since);
+            return new ServiceHistory(
+                    kept, now, resumedAt, recorder.with(cluster, Evidence.UNDECIDED, kept.reason(), now));
+        }
+        Service next =
+                new Service(allowed && evidence.anyMemberServes() ? Reason.UNCONFIRMED : evidence.reason(), since);
+        Evidence shown = withoutAllowance(cluster, next, evidence, proof);
+        return new ServiceHistory(next, now, resumedAt, recorder.with(cluster, shown, next.reason(), now));
+    }
+
+    /**
+     * Whether a lack of proof means nothing yet, because the agent has only just started or resumed. A pause makes its own requests time out.
+     * So that an agent that keeps pausing still decides, members that have all been scraped again and have no leader end the wait.
+     */
+    private boolean isSettling(ClusterState cluster, ServiceEvidence evidence, Instant unprovenSince, Instant now) {
+        Instant resumed = resumedAt;
+        Duration period = cluster.plan().tellsAfter();
+        if (resumed == null || !now.isBefore(resumed.plus(period))) {
+            return false;
+        }
+        boolean scrapedAgain = cluster.members().stream()
+                .map(ObservedMember::latest)
+                .allMatch(latest -> latest == null || !latest.answeredAt().isBefore(resumed));
+        return now.isBefore(unprovenSince.plus(period)) || !scrapedAgain || evidence.reason() != Reason.NO_LEADER;
+    }
+
+    /** Whether the leader or most members do not respond. Otherwise the scrapes decide, because they are more recent than any round. */
+    private static boolean showsTooLittle(ClusterState cluster, ServiceEvidence evidence) {
+        ObservedMember leader = cluster.lastLeader();
+        return leader == null || !leader.up() || evidence.reason() == Reason.CANNOT_SEE;
+    }
+
+    private static Evidence withoutAllowance(
             ClusterState cluster, Service service, ServiceEvidence evidence, Proof proof) {
         if (service.fails()) {
-            return Downtime.Evidence.FAILS;
+            return Evidence.FAILS;
         }
         if (cluster.members().stream().noneMatch(member -> member.up() || member.stopped())) {
-            return Downtime.Evidence.BLIND;
+            return Evidence.BLIND;
         }
         return service.ready() && proof == Proof.NONE && showsFailure(cluster) && evidence.reason() != Reason.CANNOT_SEE
-                ? Downtime.Evidence.FAILS
-                : Downtime.Evidence.UNDECIDED;
+                ? Evidence.FAILS
+                : Evidence.UNDECIDED;
     }
 
     /** A gap in the proof is no failure: where only rounds prove the service, there is one between any two of them. */
@@ -85,7 +116,7 @@ record ServiceHistory(Service service, @Nullable Instant readAt, Instant settles
         return new ServiceHistory(
                 new Service(service.ready() ? Reason.UNCONFIRMED : service.reason(), null),
                 null,
-                Instant.MIN,
-                Downtime.NONE);
+                null,
+                TimelineRecorder.continuing(recorder.timeline().afterClockJump()));
     }
 }

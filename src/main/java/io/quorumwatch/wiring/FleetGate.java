@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
 
     private static final Pattern BEFORE_OUTAGE_ALERTS = Pattern.compile("0\\.[0-4]\\.");
+    private static final Pattern BEFORE_OUTAGE_IDENTITY = Pattern.compile("0\\.[0-5]\\.");
 
     @Override
     public boolean handles(String cluster) {
@@ -31,8 +32,17 @@ record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
 
     @Override
     public boolean hasAgentsWithoutOutageAlerts() {
+        return hasAgentsOf(BEFORE_OUTAGE_ALERTS);
+    }
+
+    @Override
+    public boolean hasAgentsWithoutOutageIdentity() {
+        return hasAgentsOf(BEFORE_OUTAGE_IDENTITY);
+    }
+
+    private boolean hasAgentsOf(Pattern versions) {
         return fleet.view().agents().stream()
-                .anyMatch(agent -> BEFORE_OUTAGE_ALERTS.matcher(agent.version()).lookingAt());
+                .anyMatch(agent -> versions.matcher(agent.version()).lookingAt());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.quorumwatch.wiring;
 
-import io.quorumwatch.health.AgentLoad;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.incident.IncidentTracker;
@@ -39,7 +38,7 @@ record LocalHealth(
 
     @Override
     public int staleClusters() {
-        return AgentLoad.staleClusters(health.report(), clock.wall());
+        return incidents.withheldPages();
     }
 
     @Override

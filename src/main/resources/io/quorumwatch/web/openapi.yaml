@@ -932,6 +932,16 @@ components:
             degraded_ms: {type: integer, description: "How long anything was wrong, including the time that it was down."}
             unseen_ms: {type: integer, description: How long no agent could tell whether it served.}
             outages: {type: integer, description: The number of periods that `down_ms` adds up.}
+        outage:
+          type: object
+          description: The present or latest outage, from its first page on. Left out if there has been none, and by an older agent.
+          properties:
+            started_at: {type: string, format: date-time, description: When the cluster stopped being ready.}
+            repeated: {type: boolean, description: Whether another outage ended in the hour before it.}
+            proven: {type: boolean, description: False if the agent only cannot see the cluster.}
+            intermittent: {type: boolean, description: Whether the cluster has served since the latest page.}
+            escalated_at: {type: [string, "null"], format: date-time, description: When it last paged again because it got worse.}
+            ended_at: {type: [string, "null"], format: date-time}
         facts:
           type: array
           description: What differs from a healthy cluster, then what has changed. Only the changes once it is resolved.

@@ -104,8 +104,8 @@ class HealthAggregatorVertxTest {
         assertThat(expect(report -> report.status() == HealthStatus.READY).causes())
                 .isEmpty();
         published.clear();
-        clock.pause(Duration.ofSeconds(50));
-        HealthReport after = shown(report -> report.generatedAt().isAfter(START.plusSeconds(49)));
+        clock.pause(Duration.ofSeconds(30));
+        HealthReport after = shown(report -> report.generatedAt().isAfter(START.plusSeconds(29)));
         assertThat(after.status()).isEqualTo(HealthStatus.READY);
         assertThat(published).isEmpty();
     }

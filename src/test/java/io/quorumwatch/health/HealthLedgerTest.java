@@ -252,8 +252,16 @@ class HealthLedgerTest {
         HealthScene scene = watching(Concern.LEADER);
         scene.ledger.service("acme", new Service(null, second(0)), Duration.ofSeconds(10), second(0));
 
-        scene.at(60).sleepsSince(5, 3).at(64.9).isReady(SERVICE);
-        scene.at(65.1).shows(SERVICE, NOT_READY, "stale");
+        scene.at(30).sleepsSince(5, 3).at(34.9).isReady(SERVICE);
+        scene.at(35.1).shows(SERVICE, NOT_READY, "stale");
+    }
+
+    @Test
+    void aLongPauseDoesNotExtendProof() {
+        HealthScene scene = watching(Concern.LEADER);
+        scene.ledger.service("acme", new Service(null, second(0)), Duration.ofSeconds(10), second(0));
+
+        scene.at(41).sleepsSince(5, 3).shows(SERVICE, NOT_READY, "stale");
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.health.AgentLoad;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.incident.diagnosis.Case;
 import io.quorumwatch.testing.Seeds;
@@ -183,7 +182,7 @@ class AgentDelayTest {
     }
 
     private boolean agentPages() {
-        return AgentLoad.staleClusters(report(), cluster.now()) > 0;
+        return cluster.ledger.isPageWithheld(cluster.now());
     }
 
     private HealthReport report() {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class IncidentLifecycleTest {
 
-    private final Case committee = Case.of(3);
+    private Case committee = Case.of(3);
 
     private @Nullable Incident review() {
         return committee.ledger.evaluate(committee.now());
@@ -50,6 +50,7 @@ class IncidentLifecycleTest {
 
     @Test
     void anUnchangedIncidentIsDiagnosedEveryHalfMinuteAndAChangeAtOnce() {
+        committee = Case.of("mosaik", 3);
         var unused = stopsM2();
         var unusedSettling = evaluationsIn(200);
 
@@ -91,11 +92,12 @@ class IncidentLifecycleTest {
         assertThat(changed.openedAt()).isEqualTo(opened.openedAt());
         assertThat(changed.severity()).isEqualTo(Severity.PAGE);
         assertThat(changed.conditions().stream().map(IncidentCondition::condition))
-                .containsExactly("round-stall", "member-down");
+                .containsExactly("round-stall", "cluster-not-ready", "member-down");
     }
 
     @Test
     void whoStopsStaysStoppedWhileItStartsAgain() {
+        committee = Case.of("mosaik", 3);
         Incident opened = stopsM2();
         assertThat(causes(opened)).startsWith("member-stopped");
         committee.isSilent("m2").passes(8);
@@ -199,6 +201,7 @@ class IncidentLifecycleTest {
 
     @Test
     void theSameConditionsAndCausesAreNoNewsHoweverMuchTimePasses() {
+        committee = Case.of("mosaik", 3);
         Incident opened = stopsM2();
         for (int second = 0; second < 20; second++) {
             committee.passes(1);
@@ -234,7 +237,7 @@ class IncidentLifecycleTest {
     void aUniverseWarningHoldsNoPageBack() {
         committee.fires("round-stall").fires("universe-incident", null, Severity.WARNING, Map.of());
 
-        assertThat(news().conditions()).hasSize(2).allMatch(condition -> condition.heldBackBy() == null);
+        assertThat(news().conditions()).hasSize(3).allMatch(condition -> condition.heldBackBy() == null);
     }
 
     @Test
@@ -261,7 +264,7 @@ class IncidentLifecycleTest {
         Incident opened = stopsM2();
         committee.fires("round-stall", "leader-absent", "quorum-margin").firesFor("m1", "bond-missing");
         assertThat(news().id()).isEqualTo(opened.id());
-        assertThat(Objects.requireNonNull(committee.ledger.open()).conditions()).hasSize(5);
+        assertThat(Objects.requireNonNull(committee.ledger.open()).conditions()).hasSize(6);
     }
 
     @Test
@@ -279,7 +282,7 @@ class IncidentLifecycleTest {
         assertThat(resolved.id()).isEqualTo(opened.id());
         assertThat(resolved.resolvedAt()).isEqualTo(committee.now());
         assertThat(resolved.severity()).isEqualTo(Severity.PAGE);
-        assertThat(resolved.conditions()).hasSize(2).noneMatch(IncidentCondition::firing);
+        assertThat(resolved.conditions()).hasSize(3).noneMatch(IncidentCondition::firing);
         assertThat(causes(resolved)).startsWith("member-stopped");
         assertThat(committee.ledger.open()).isNull();
         assertThat(review()).isNull();
@@ -384,7 +387,7 @@ class IncidentLifecycleTest {
         committee.firesFor("m2", "member-down").passes(1);
         Incident again = news();
         assertThat(again.id()).isEqualTo(first.id());
-        assertThat(again.conditions()).hasSize(2).allMatch(IncidentCondition::firing);
+        assertThat(again.conditions()).hasSize(3).allMatch(IncidentCondition::firing);
         committee.calms("member-down", "m2").calms("round-stall", null);
         assertThat(news().flapping()).isTrue();
         committee.passes(120);
@@ -422,6 +425,7 @@ class IncidentLifecycleTest {
 
     @Test
     void whatCannotBeSeenResolvesNothing() {
+        committee = Case.of("mosaik", 3);
         Incident opened = stopsM2();
         committee
                 .cannotJudge("member-down", "m2", Severity.WARNING, UnknownReason.STALE)
@@ -538,7 +542,7 @@ class IncidentLifecycleTest {
     @Test
     void aLongIncidentWithEverNewMembersStaysBounded() {
         committee.fires("round-stall");
-        assertThat(news().conditions()).hasSize(1);
+        assertThat(news().conditions()).hasSize(2);
         for (int member = 0; member < IncidentConditions.MAX_CONDITIONS + 50; member++) {
             committee.firesFor("pod-" + member, "member-down");
             assertThat(review()).isNotNull();

@@ -2,61 +2,61 @@ package io.quorumwatch.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.state.Service;
-import io.quorumwatch.state.Service.Reason;
+import io.quorumwatch.state.ServiceTimeline;
+import io.quorumwatch.state.ServiceTimeline.Kind;
+import io.quorumwatch.state.ServiceTimeline.Period;
+import io.quorumwatch.state.ServiceTimeline.Totals;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ServiceTimeTest {
 
-    private static final Instant START = Instant.parse("2026-11-21T10:00:00Z");
-    private static final Duration VALIDITY = Duration.ofSeconds(4);
-    private static final Service SERVES = new Service(null, START);
-    private static final Service FAILS = new Service(Reason.NO_LEADER, START);
-    private static final Service UNSEEN = new Service(Reason.CANNOT_SEE, START);
-
-    private final ServiceTime time = new ServiceTime(START);
+    private final ServiceTime time = new ServiceTime();
 
     @Test
-    void aPausedAgentCountsNeitherServiceNorAnOutage() {
-        time.update(SERVES, START, VALIDITY);
-        time.update(FAILS, START.plusSeconds(60), VALIDITY);
-
-        assertThat(time.seconds(START.plusSeconds(100)))
-                .isEqualTo(Map.of("serving", 4.0, "not-serving", 4.0, "unknown", 92.0));
+    void overdueReadingsCountAsUnknownOnce() {
+        assertThat(time.seconds(new Totals(4000, 0, 0, 0), Duration.ofSeconds(50)))
+                .isEqualTo(seconds(4, 0, 50));
+        assertThat(time.seconds(new Totals(4000, 4000, 60_000, 1), Duration.ZERO))
+                .isEqualTo(seconds(4, 4, 60));
     }
 
     @Test
-    void keepsCountingAfterTheClockWentBack() {
-        time.update(SERVES, START, VALIDITY);
-        time.update(SERVES, START.plusSeconds(1), VALIDITY);
-        time.update(SERVES, START.minusSeconds(3600), VALIDITY);
-
-        assertThat(time.seconds(START.minusSeconds(3598)))
-                .isEqualTo(Map.of("serving", 3.0, "not-serving", 0.0, "unknown", 0.0));
+    void downtimeThatShowsLateCatchesUp() {
+        assertThat(time.seconds(new Totals(30_000, 0, 0, 0), Duration.ZERO)).isEqualTo(seconds(30, 0, 0));
+        assertThat(time.seconds(new Totals(10_000, 25_000, 0, 1), Duration.ZERO))
+                .isEqualTo(seconds(30, 5, 0));
+        assertThat(time.seconds(new Totals(40_000, 25_000, 0, 1), Duration.ZERO))
+                .isEqualTo(seconds(40, 25, 0));
     }
 
     @Test
-    void everySecondCountsOnceWheneverItIsCollected() {
+    void everySecondCountsOnceAndNoCounterDecreases() {
         Random random = new Random(1);
-        Map<String, Double> expected = new HashMap<>(Map.of("serving", 0.0, "not-serving", 0.0, "unknown", 0.0));
-        Service current = Service.NOT_SCRAPED;
-        int scraped = 0;
-        for (int second = 0; second < 5000; second++) {
-            if (random.nextInt(3) == 0) {
-                current = List.of(SERVES, FAILS, UNSEEN).get(random.nextInt(3));
-                scraped = second;
-                time.update(current, START.plusSeconds(second), VALIDITY);
-            }
-            if (random.nextInt(7) == 0) {
-                assertThat(time.seconds(START.plusSeconds(second))).isEqualTo(expected);
-            }
-            expected.merge(second - scraped < VALIDITY.toSeconds() ? current.state() : "unknown", 1.0, Double::sum);
+        ServiceTimeline timeline =
+                ServiceTimeline.EMPTY.with(new Period(Kind.UNSEEN, Instant.EPOCH, Instant.EPOCH, "", null));
+        Map<String, Double> before = seconds(0, 0, 0);
+        Kind kind = Kind.SERVING;
+        for (int second = 1; second < 5000; second++) {
+            kind = random.nextInt(15) == 0 ? Kind.values()[random.nextInt(3)] : kind;
+            Instant now = Instant.ofEpochSecond(second);
+            timeline = timeline.with(new Period(kind, now.minusSeconds(random.nextInt(10)), now, "", null));
+
+            Map<String, Double> counted = time.seconds(timeline.totals(), Duration.ZERO);
+
+            assertThat(counted.values().stream().mapToDouble(each -> each).sum())
+                    .isEqualTo(second);
+            assertThat(before)
+                    .allSatisfy(
+                            (state, earlier) -> assertThat(counted.get(state)).isGreaterThanOrEqualTo(earlier));
+            before = counted;
         }
+    }
+
+    private static Map<String, Double> seconds(double serving, double down, double unknown) {
+        return Map.of("serving", serving, "not-serving", down, "unknown", unknown);
     }
 }

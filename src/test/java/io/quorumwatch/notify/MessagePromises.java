@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.replay.HealthChange;
@@ -95,7 +96,14 @@ public final class MessagePromises {
                 if (change.at().isBefore(message.at().minus(EVALUATION))) {
                     statuses.clear();
                 }
+                // The service can be proven a moment before the last watcher's first report.
+                boolean starting =
+                        change.reasons().keySet().stream().noneMatch(component -> component.endsWith("service"))
+                                && change.reasons().containsValue(UnknownReason.NOT_LOOKED_YET.word());
                 statuses.add(change.status());
+                if (starting) {
+                    statuses.add(HealthStatus.AFFECTED);
+                }
             }
         }
         return statuses;

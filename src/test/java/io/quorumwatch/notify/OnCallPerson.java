@@ -48,7 +48,7 @@ final class OnCallPerson {
         if (event.severity() == null) {
             acknowledged.remove(event.key());
         } else if (acknowledged.add(event.key())) {
-            byPagerDuty.add(new Page(event.at(), event.cluster(), event.key().endsWith("/outage")));
+            byPagerDuty.add(new Page(event.at(), event.cluster(), event.key().contains("/outage")));
         }
     }
 

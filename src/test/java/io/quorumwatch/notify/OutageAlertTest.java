@@ -2,10 +2,13 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.ModelReceiver.Mode;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +36,8 @@ class OutageAlertTest {
     }
 
     @Test
-    void anOutageSoonAfterAnotherIsANewAlertForAlertmanager() {
+    void besideAReleasedAgentARepeatedOutageHasTheLabelsThatItWouldUse() {
+        world.releasedAgent = true;
         world.fire("kv", page("cluster-not-ready"));
         world.advance(60);
         world.recover("kv");
@@ -104,6 +108,27 @@ class OutageAlertTest {
         world.settle();
 
         assertThat(person.byPagerDuty).extracting(OnCallPerson.Page::outage).containsExactly(false, true);
+    }
+
+    @Test
+    void theLastUpgradeInAFleetWakesNobody() {
+        world.releasedAgent = true;
+        world.fire("kv", page("cluster-not-ready"));
+        Instant start = world.time.wall();
+        Incident escalated =
+                world.open.get("kv").withOutage(Outage.starting(start, false).escalated(true, start));
+        world.publish(escalated);
+        world.settle();
+
+        world.releasedAgent = false;
+        world.publish(escalated);
+        world.settle();
+
+        assertThat(keys()).containsExactly("a quorumwatch/kv/outage");
+        assertThat(world.alertmanager.open())
+                .singleElement()
+                .matches(alert -> !alert.key().contains("outage_start"));
+        assertThat(person.byPagerDuty).hasSize(1);
     }
 
     private IncidentCondition page(String condition) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -369,6 +370,7 @@ final class RandomHistory {
         if (message.severity() == null
                 && before.severity() == Severity.PAGE
                 && receiver.kind == Kind.PAGERDUTY
+                && !isReplacedByEscalation(message)
                 && !message.key().endsWith("security")) {
             count("a page ends only after its outage");
             assertThat(before.at().isAfter(notes.outageSince))
@@ -488,5 +490,15 @@ final class RandomHistory {
 
     private <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
+    }
+
+    /** An escalated outage continues under another key. That it is open there is checked when the receiver has converged. */
+    private boolean isReplacedByEscalation(Message resolution) {
+        Incident open = world.open.get(resolution.cluster());
+        Instant escalatedAt =
+                open == null || open.outage() == null ? null : open.outage().escalatedAt();
+        return escalatedAt != null
+                && resolution.key().contains("/outage")
+                && !resolution.key().endsWith("/" + escalatedAt.getEpochSecond());
     }
 }

@@ -31,6 +31,8 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
 
     final String name;
     ErrorBarrier barrier = ErrorBarrier.NONE;
+    DeliveryGate gate = this;
+    boolean paused;
     boolean diskFull;
     Map<String, String> stalledRemovals = Map.of();
     int staleClusters;
@@ -70,7 +72,7 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
         unwritten.clear();
         ownReceipts.clear();
         dispatcher =
-                new Dispatcher(name, this, this, this, this, () -> "https://watch.test", this, this::after, world.time);
+                new Dispatcher(name, this, this, gate, this, () -> "https://watch.test", this, this::after, world.time);
         dispatcher.configure(world.settings());
         dispatcher.restore(upgraded ? null : new Content(List.copyOf(disk.values()), incomplete), journal);
         dispatcher.watch(world.plans());
@@ -93,10 +95,13 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
         var unused = after(Dispatcher.INTERVAL.toMillis(), this::tick);
     }
 
-    private Timers.Pending after(long millis, Runnable task) {
+    /** Runs the task unless the agent is killed first. A pause postpones it. */
+    Timers.Pending after(long millis, Runnable task) {
         int scheduledIn = run;
         return world.time.after(millis, () -> {
-            if (run == scheduledIn) {
+            if (run == scheduledIn && paused) {
+                var unused = after(100, task);
+            } else if (run == scheduledIn) {
                 task.run();
             }
         });
@@ -175,6 +180,11 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     @Override
     public boolean hasAgentsWithoutOutageAlerts() {
         return world.olderAgents;
+    }
+
+    @Override
+    public boolean hasAgentsWithoutOutageIdentity() {
+        return world.olderAgents || world.releasedAgent;
     }
 
     @Override

@@ -51,6 +51,9 @@ final class Simulation {
     /** Whether an agent before 0.5.0 is connected. */
     boolean olderAgents;
 
+    /** Whether a 0.5.0 agent is connected. */
+    boolean releasedAgent;
+
     int heartbeats;
     boolean heartbeatFails;
 

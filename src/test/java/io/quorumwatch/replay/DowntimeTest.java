@@ -99,7 +99,7 @@ class DowntimeTest {
             run(26);
         }
 
-        assertThat(cluster.watch.clusterState().downtime().periods()).hasSize(4);
+        assertThat(cluster.watch.clusterState().timeline().downtimes()).hasSize(4);
         assertThat(cluster.watch.incidents())
                 .flatMap(Incident::conditions)
                 .noneMatch(each -> each.condition().equals("outages-repeated"));

@@ -160,10 +160,21 @@ class ServiceTest {
     void doesNotCountItsOwnPause() {
         watch("etcd", 3, 3);
         run(10, member -> Shows.HEALTH);
-        now = now.plusSeconds(300);
+        now = now.plusSeconds(30);
 
         assertThat(state.service(now).ready()).isFalse();
         assertThat(run(2, member -> Shows.BLOCKED_MONITORING_PORT)).allMatch(Service::ready);
+    }
+
+    @Test
+    void needsNewProofAfterALongPause() {
+        watch("etcd", 3, 3);
+        run(10, member -> Shows.HEALTH);
+
+        now = now.plusSeconds(300);
+
+        assertThat(run(2, member -> Shows.BLOCKED_MONITORING_PORT))
+                .noneMatch(service -> service.ready() || service.fails());
     }
 
     private void watch(String profileName, int watched, int voters) {

@@ -3,6 +3,7 @@ package io.quorumwatch.health.history;
 import io.quorumwatch.disk.DiskTrouble;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
+import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.PollLoop;
@@ -13,7 +14,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +86,10 @@ public final class HistoryRecorder extends VerticleBase {
 
     private @Nullable Void sample() {
         Instant now = clock.wall();
-        history.status().sample(health.report(), now);
+        Map<String, ServiceTimeline> timelines = new HashMap<>();
+        clusters.all()
+                .forEach((name, cluster) -> timelines.put(name, cluster.state().timeline()));
+        history.status().sample(health.report(), timelines, now);
         history.charts().sample(clusters.all(), now);
         return null;
     }

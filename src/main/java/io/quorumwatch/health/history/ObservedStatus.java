@@ -4,44 +4,41 @@ import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.ClusterConfig;
-import java.time.Duration;
-import java.time.Instant;
+import io.quorumwatch.state.Service;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** A health status that tells a fault from a lack of data. When components differ, the later constant applies. */
 enum ObservedStatus {
     READY,
-    UNKNOWN,
     AFFECTED,
+    UNKNOWN,
     NOT_READY;
 
-    /** Without a firing condition, a status counts once it has lasted this long. Every cluster is briefly not ready when an agent starts. */
-    private static final Duration WARM_UP = Duration.ofSeconds(15);
+    /** These give status 503 although nothing is known to be wrong with the cluster. */
+    private static final Set<String> UNSEEN = Set.of(
+            UnknownReason.NOT_LOOKED_YET.word(),
+            UnknownReason.STALE.word(),
+            Service.Reason.CANNOT_SEE.word(),
+            Condition.WATCHER_BLIND.key());
 
     /** The status of each cluster in a report. */
     static Map<String, ObservedStatus> ofClusters(HealthReport report) {
         Map<String, ObservedStatus> clusters = new HashMap<>();
         report.components()
                 .forEach((name, component) -> clusters.merge(
-                        name.substring(0, name.indexOf('/')),
-                        of(component, report.generatedAt()),
-                        (a, b) -> a.compareTo(b) > 0 ? a : b));
+                        name.substring(0, name.indexOf('/')), of(component), (a, b) -> a.compareTo(b) > 0 ? a : b));
         clusters.remove(ClusterConfig.AGENT);
         return clusters;
     }
 
-    private static ObservedStatus of(ComponentHealth component, Instant now) {
-        if (component.status() == HealthStatus.READY) {
-            return READY;
+    private static ObservedStatus of(ComponentHealth component) {
+        if (component.status().healthy()) {
+            return component.status() == HealthStatus.READY ? READY : AFFECTED;
         }
-        boolean firing = component.details().containsKey("severity");
-        boolean lasting = UnknownReason.STALE.word().equals(component.reason())
-                || !now.isBefore(component.since().plus(WARM_UP));
-        if (!firing && !lasting) {
-            return UNKNOWN;
-        }
-        return component.status().healthy() || !component.critical() ? AFFECTED : NOT_READY;
+        return UNSEEN.contains(String.valueOf(component.reason())) ? UNKNOWN : NOT_READY;
     }
 }

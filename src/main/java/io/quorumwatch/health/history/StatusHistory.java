@@ -1,6 +1,7 @@
 package io.quorumwatch.health.history;
 
 import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.state.ServiceTimeline;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The status of every cluster over 24 hours. Thread-safe; each call takes time per cluster, so keep it off event loops. */
 public final class StatusHistory {
@@ -20,6 +22,7 @@ public final class StatusHistory {
     private static final int MAX_AGE_SECONDS = 5;
 
     private final Map<String, StatusCounters> clusters = new HashMap<>();
+    private final Map<String, Long> countedDownSeconds = new HashMap<>();
     private Set<String> reported = Set.of();
     private long newestInterval;
     private long sampledSecond;
@@ -38,20 +41,40 @@ public final class StatusHistory {
     /** A copy of the counters. {@code newestInterval} counts from the epoch. */
     record Checkpoint(long newestInterval, Map<String, short[]> clusters) {}
 
-    /** Attributes the time since the previous sample to the statuses in the report. */
-    public synchronized void sample(HealthReport report, Instant now) {
+    /**
+     * Attributes the time since the previous sample to the statuses in the report. Downtime that health did not show, such as an election,
+     * is added as soon as a timeline has it.
+     *
+     * @param timelines those of the clusters that this agent watches, by name
+     */
+    public synchronized void sample(HealthReport report, Map<String, ServiceTimeline> timelines, Instant now) {
         long second = now.getEpochSecond();
         long first = Math.abs(second - sampledSecond) > MAX_AGE_SECONDS ? second : sampledSecond + 1;
         sampledSecond = second;
         Map<String, ObservedStatus> statuses = ObservedStatus.ofClusters(report);
         reported = statuses.keySet();
         boolean current = !report.generatedAt().isBefore(now.minusSeconds(MAX_AGE_SECONDS));
+        countedDownSeconds.keySet().retainAll(timelines.keySet());
         for (long each = first; each <= second; each++) {
             moveTo(each / STEP_SECONDS);
             statuses.forEach((cluster, status) -> clusters.computeIfAbsent(
                             cluster, unused -> new StatusCounters(new short[StatusCounters.LENGTH]))
-                    .count(current ? status : ObservedStatus.UNKNOWN));
+                    .count(withDowntime(cluster, current ? status : ObservedStatus.UNKNOWN, timelines.get(cluster))));
         }
+    }
+
+    private ObservedStatus withDowntime(
+            String cluster, ObservedStatus reportedStatus, @Nullable ServiceTimeline timeline) {
+        if (timeline == null) {
+            return reportedStatus;
+        }
+        boolean behind =
+                countedDownSeconds.getOrDefault(cluster, 0L) < timeline.totals().downMs() / 1000;
+        if (!behind && !(timeline.isDown() && reportedStatus == ObservedStatus.NOT_READY)) {
+            return reportedStatus;
+        }
+        countedDownSeconds.merge(cluster, 1L, Long::sum);
+        return ObservedStatus.NOT_READY;
     }
 
     /** The 24 hours up to the latest sample, or up to {@code now} if sampling has stopped. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Audience;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
@@ -41,7 +42,7 @@ record CauseGraph(CaseFile file) {
         }
         if (member != null
                 && Condition.WATCHER_BLIND.isOf(symptom)
-                && symptom.texts("rejecting").contains(member.name())
+                && symptom.texts(Figures.REJECTING).contains(member.name())
                 && (explains(cause, Condition.CONNECTIONS_FAILING.key())
                         || explains(cause, Condition.CLIENT_CHECK_FAILING.key()))) {
             return true;

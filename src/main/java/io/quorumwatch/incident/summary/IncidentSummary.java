@@ -328,7 +328,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     }
 
     private String pastOutage() {
-        return incident.impact() != null && service() == Service.SERVING
+        return incident.impact() != null && (service() == Service.SERVING || incident.flapping())
                 ? durations().describeOutages(incident.watched())
                 : "";
     }

@@ -74,7 +74,7 @@ public final class WatcherRules implements Rules {
                     now,
                     () -> new Evidence()
                             .with("unseen", rejecting)
-                            .with("rejecting", rejecting)
+                            .with(Figures.REJECTING, rejecting)
                             .number("members", view.members().size())
                             .get());
         }

@@ -6,8 +6,8 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.Downtime;
-import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.RestartDowntime;
+import io.quorumwatch.state.ServiceTimeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ final class RepeatedOutages {
     private RepeatedOutages() {}
 
     static void assess(Instant now, ClusterState state, Findings findings) {
-        List<Downtime.Period> outages = outages(state, now);
+        List<ServiceTimeline.Period> outages = outages(state, now);
         if (outages.size() < MIN_COUNT
                 && state.lastLeader() == null
                 && state.picture(now).withKnownRole() == 0) {
@@ -39,34 +39,16 @@ final class RepeatedOutages {
                         .number(
                                 "down_seconds",
                                 outages.stream()
-                                                .map(Downtime.Period::length)
+                                                .map(ServiceTimeline.Period::length)
                                                 .reduce(Duration.ZERO, Duration::plus)
                                                 .toMillis()
                                         / 1e3)
                         .get());
     }
 
-    private static List<Downtime.Period> outages(ClusterState state, Instant now) {
-        return state.downtime().periods().stream()
-                .filter(period ->
-                        !period.unseen() && now.isBefore(period.until().plus(WINDOW)) && !isOfRestart(period, state))
+    private static List<ServiceTimeline.Period> outages(ClusterState state, Instant now) {
+        return state.timeline().outages().stream()
+                .filter(period -> now.isBefore(period.until().plus(WINDOW)) && !RestartDowntime.explains(period, state))
                 .toList();
-    }
-
-    /** A rolling restart interrupts the service once for each leader, and too many restarts have their own condition. */
-    private static boolean isOfRestart(Downtime.Period period, ClusterState state) {
-        String name = period.leader();
-        ObservedMember leader = name == null ? null : state.member(name);
-        if (leader == null) {
-            return name != null;
-        }
-        Instant restartedAt = leader.lifecycle().startedAt();
-        // A replaced pod returns as a member without a history.
-        Instant firstScrape = leader.connectivity().firstSuccessAt();
-        return leader.stopped()
-                || firstScrape == null
-                || firstScrape.isAfter(period.from())
-                || (restartedAt != null && restartedAt.isAfter(period.from()))
-                || state.approvals().stream().anyMatch(each -> each.member().equals(name));
     }
 }

@@ -185,6 +185,7 @@ final class ServingRules implements RaftRules.Part {
         if (service.ready()
                 || new Providers(view.state(), now).consensusWorks()
                 || service.reason() == Service.Reason.BOOTING
+                || service.reason() == Service.Reason.STALE
                 || view.count(member -> member.seen(now) && member.signals().isTrue(Signal.UNREADY)) > 0) {
             findings.reportFalse(NO_SERVING_MEMBER, null, Map::of);
             return;

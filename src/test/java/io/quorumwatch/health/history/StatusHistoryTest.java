@@ -7,6 +7,7 @@ import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.health.Aggregate;
+import io.quorumwatch.state.ServiceTimeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ class StatusHistoryTest {
     private static final ComponentHealth OUTAGE = component("bond", HealthStatus.NOT_READY, "quorum-lost", true);
     private static final ComponentHealth STARTING = component("raft", HealthStatus.NOT_READY, "not-looked-yet", false);
 
+    private ServiceTimeline timeline = ServiceTimeline.EMPTY;
     private StatusHistory history = new StatusHistory();
     private Instant now = Instant.parse("2026-05-01T11:59:59Z");
 
@@ -63,18 +65,28 @@ class StatusHistoryTest {
                 10,
                 READY,
                 new ComponentHealth("acme/raft", HealthStatus.NOT_READY, "not-looked-yet", now, now, true, Map.of()));
-        history.sample(report(READY), now.plusSeconds(60));
+        history.sample(report(READY), Map.of(), now.plusSeconds(60));
 
         assertThat(strip()).isEqualTo(new StatusHistory.Strip("acme", "u".repeat(96), 0, 0, 0));
     }
 
     @Test
-    void aLastingStatusCountsWithoutAFiringCondition() {
+    void aSlowStartAndAnUnseenClusterAreUnobserved() {
         observe(30, component("leader", HealthStatus.AFFECTED, "majority-unseen", false));
         observe(20, component("bond", HealthStatus.NOT_READY, "stale", false));
         observe(10, READY, STARTING);
 
-        assertThat(strip()).isEqualTo(new StatusHistory.Strip("acme", "u".repeat(95) + "n", 0, 30, 30));
+        assertThat(strip()).isEqualTo(new StatusHistory.Strip("acme", "u".repeat(95) + "a", 0, 30, 0));
+    }
+
+    @Test
+    void downtimeWithinTheElectionAllowanceCounts() {
+        observe(20, READY);
+        timeline = timeline.with(
+                new ServiceTimeline.Period(ServiceTimeline.Kind.DOWN, now.minusSeconds(6), now, "failover", "m0"));
+        observe(20, READY);
+
+        assertThat(strip()).isEqualTo(new StatusHistory.Strip("acme", "u".repeat(95) + "n", 34, 0, 6));
     }
 
     @Test
@@ -140,7 +152,7 @@ class StatusHistoryTest {
     private void observe(int seconds, ComponentHealth... components) {
         for (int i = 0; i < seconds; i++) {
             now = now.plusSeconds(1);
-            history.sample(report(components), now);
+            history.sample(report(components), Map.of("acme", timeline), now);
         }
     }
 

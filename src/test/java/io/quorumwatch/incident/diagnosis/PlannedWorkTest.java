@@ -232,11 +232,11 @@ class PlannedWorkTest {
     }
 
     @Test
-    void roundsThatWaitForTheMemberAloneArePartOfTheWorkOnIt() {
+    void roundsThatWaitForTheMemberAreAnOutageUnlessTheWindowExpectsOne() {
         committee.isWorkedOn(600, false, "m2").refuses("m2").passes(20).fires("round-stall");
+        assertThat(told()).containsExactly("round-stall", "cluster-not-ready");
+        committee.isWorkedOn(600, true, "m2").passes(5);
         assertThat(told()).isEmpty();
-        committee.refuses("aggregator").passes(5);
-        assertThat(told()).containsExactly("round-stall");
     }
 
     @Test

@@ -1,0 +1,50 @@
+package io.quorumwatch.incident;
+
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.RestartDowntime;
+import io.quorumwatch.state.ServiceTimeline.Period;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Adds up downtimes that are each too short to page. */
+final class DowntimeBudget {
+
+    private static final Duration WINDOW = Duration.ofMinutes(5);
+    private static final Duration BUDGET = Duration.ofSeconds(30);
+
+    private DowntimeBudget() {}
+
+    /**
+     * Returns the start of the first recent downtime if the latest has just exceeded the budget, and otherwise null.
+     *
+     * @param notBefore earlier downtimes have paged, or were planned
+     */
+    static @Nullable Instant exceededSince(ClusterState state, Duration pageAfter, Instant notBefore, Instant now) {
+        Instant from = Instants.later(notBefore, now.minus(WINDOW));
+        List<Period> counted = state.timeline().downtimes().stream()
+                .filter(each -> each.from().isAfter(from) && !RestartDowntime.explains(each, state))
+                .toList();
+        if (counted.size() < 2 || !isCurrent(counted.get(counted.size() - 1), state, now)) {
+            return null;
+        }
+        Duration lost = counted.stream().map(Period::length).reduce(Duration.ZERO, Duration::plus);
+        Duration toleratedAtOnce = state.plan().electionAllowance().plus(Interruption.provenPending(pageAfter));
+        return lost.compareTo(BUDGET) >= 0 && lost.compareTo(toleratedAtOnce) >= 0
+                ? counted.get(0).from()
+                : null;
+    }
+
+    /** Whether the cluster is down, or just was. The failover of a leader that hangs shows only when it is complete. */
+    static boolean isBeingSpent(ClusterState state, Instant now) {
+        Period latest = state.timeline().latestDowntime();
+        return latest != null && isCurrent(latest, state, now);
+    }
+
+    private static boolean isCurrent(Period downtime, ClusterState state, Instant now) {
+        return now.isBefore(
+                downtime.until().plus(state.plan().cluster().pollEvery()).plus(IncidentTracker.INTERVAL));
+    }
+}

@@ -1,0 +1,279 @@
+package io.quorumwatch.incident;
+
+import io.quorumwatch.bus.HeldBackBy;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Topic;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ServiceTimeline;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Owns a cluster's {@link Outage}, and the condition {@code cluster-not-ready} that fires during it. It alone decides when an outage pages,
+ * pages again and ends. Other conditions can make it page earlier, but cannot hold it back. Not thread-safe.
+ */
+final class OutageTracker {
+
+    private static final Condition CONDITION = Condition.CLUSTER_NOT_READY;
+
+    /** The present or latest outage. It outlives its incident. */
+    private @Nullable Outage outage;
+
+    private @Nullable Interruption interruption;
+
+    /** The severity of the condition; null unless it fires. A threshold can make it warn before there is an outage. */
+    private @Nullable Severity firing;
+
+    /** Whether the outage is a relapse or intermittent, and so ends only when the cluster has been stable. */
+    private boolean damped;
+
+    /** The pages that were in their recovery period when the latest outage ended. */
+    private Set<Topic> recoveringPages = Set.of();
+
+    private boolean planned;
+    private @Nullable Instant watchedSince;
+    private @Nullable Instant servingSince;
+
+    /** Downtime before this has paged, or was planned. */
+    private Instant accountedUntil = Instant.MIN;
+
+    /** Continues a pending period or a firing condition. The time without an agent does not count as pending. */
+    void restore(Verdict verdict, Instant seenUntil, Instant now) {
+        firing = verdict.firing() ? verdict.severity() : null;
+        interruption = new Interruption(now.minus(Duration.between(verdict.since(), seenUntil)), true);
+    }
+
+    /** Continues the outage of an incident that another evaluation had. */
+    void restore(Incident incident) {
+        outage = Optional.ofNullable(Outage.of(incident)).orElse(outage);
+        for (IncidentCondition condition : incident.conditions()) {
+            if (condition.firing() && condition.condition().equals(CONDITION.key())) {
+                firing = condition.severity();
+                damped = condition.flapping();
+            }
+        }
+    }
+
+    /** Excludes a pause of the agent, or a jump of its clock, from the pending period. */
+    void skip(Duration gap) {
+        watchedSince = watchedSince == null ? null : watchedSince.plus(gap);
+        if (interruption != null) {
+            interruption.skip(gap);
+        }
+    }
+
+    /** Restarts the pending period and the warm-up, unless the outage is proven, has fired or began under an earlier agent. */
+    void postpone() {
+        if (firing == null && (interruption == null || interruption.mayBeDelay())) {
+            watchedSince = null;
+            interruption = null;
+        }
+    }
+
+    /**
+     * Evaluates the cluster.
+     *
+     * @param others its firing verdicts
+     * @param expected whether a maintenance window expects an outage
+     */
+    void evaluate(ClusterState state, Readiness readiness, List<Verdict> others, boolean expected, Instant now) {
+        WatchPlan plan = state.plan();
+        Timing timing = plan.timing(CONDITION);
+        if (timing == null) {
+            end(now);
+            return;
+        }
+        watchedSince = Instants.earlier(Objects.requireNonNullElse(watchedSince, now), now);
+        accountedUntil = expected ? now : Instants.earlier(accountedUntil, now);
+        OutageSigns signs =
+                relapsePages(state, others, now) ? OutageSigns.PAGING : OutageSigns.of(state, readiness, others, now);
+        if (signs.present()) {
+            servingSince = null;
+            interruption = Objects.requireNonNullElseGet(interruption, () -> new Interruption(now, false));
+            interruption.observe(signs.proven(), now);
+            if (signs.proven() || signs.paged() || !now.isBefore(watchedSince.plus(Interruption.warmUp(plan)))) {
+                pageIfDue(interruption, signs, state, others, now);
+            }
+        } else if (firing == null) {
+            interruption = null;
+        } else if (state.timeline().isDown()) {
+            servingSince = null;
+        } else {
+            recover(state, others, now);
+        }
+        pageForShortDowntimes(state, timing, now);
+        if (firing != null) {
+            planned = expected;
+            damped &= !planned;
+        }
+    }
+
+    /** Whether the cluster is down again, and a page of the latest outage has returned within its recovery period. */
+    private boolean relapsePages(ClusterState state, List<Verdict> others, Instant now) {
+        return outage != null
+                && outage.endedWithin(state.plan().flapPeriod(), now)
+                && state.timeline().isDown()
+                && others.stream()
+                        .anyMatch(
+                                each -> each.firing() && !each.recovering() && recoveringPages.contains(each.topic()));
+    }
+
+    private void pageIfDue(
+            Interruption current, OutageSigns signs, ClusterState state, List<Verdict> others, Instant now) {
+        WatchPlan plan = state.plan();
+        Timing timing = Objects.requireNonNull(plan.timing(CONDITION));
+        Duration pageAfter = timing.pageAfter();
+        if (firing == null && current.hasLasted(timing.warningAfter(), now)) {
+            firing = Severity.WARNING;
+        }
+        if (pageAfter == null) {
+            return;
+        }
+        boolean proven =
+                signs.proven() && current.isProvenFor(Interruption.provenPending(pageAfter), state.timeline(), now);
+        if (outage != null && outage.open()) {
+            boolean lasts = current.hasLasted(plan.flapPeriod(), now)
+                    || current.isProvenFor(plan.flapPeriod(), state.timeline(), now);
+            if ((proven && !outage.proven()) || (lasts && outage.intermittent())) {
+                outage = outage.escalated(signs.proven(), now);
+            }
+        } else if (proven
+                || signs.paged()
+                || current.hasLasted(pageAfter, now)
+                || (signs.proven() && anyPageBeganWith(current.since(), others))) {
+            damped = !planned && outage != null && outage.endedWithin(plan.flapPeriod(), now);
+            open(Outage.starting(current.since(), signs.proven()), timing);
+        }
+    }
+
+    private void pageForShortDowntimes(ClusterState state, Timing timing, Instant now) {
+        Duration pageAfter = timing.pageAfter();
+        boolean alreadyPaged = outage != null && outage.open() && outage.proven();
+        Instant since = pageAfter == null || alreadyPaged
+                ? null
+                : DowntimeBudget.exceededSince(state, pageAfter, accountedUntil, now);
+        if (since == null) {
+            return;
+        }
+        damped = true;
+        interruption = new Interruption(since, false);
+        if (outage != null && outage.open()) {
+            outage = outage.escalated(true, now);
+        } else {
+            open(Outage.starting(since, true), timing);
+        }
+    }
+
+    private void open(Outage next, Timing timing) {
+        outage = next.after(outage);
+        firing = timing.loudest();
+        servingSince = null;
+    }
+
+    /** Outlasts the pages of the outage for a moment, so that they do not wake anyone again just before they end. */
+    private void recover(ClusterState state, List<Verdict> others, Instant now) {
+        ServiceTimeline.Period downtime = state.timeline().latestDowntime();
+        Instant since = Instants.later(
+                downtime == null ? null : downtime.until(), Objects.requireNonNullElse(servingSince, now));
+        servingSince = Instants.earlier(since, now);
+        interruption = null;
+        if (outage == null || !outage.open()) {
+            end(now);
+            return;
+        }
+        boolean unstable = damped && now.isBefore(servingSince.plus(state.plan().flapPeriod()));
+        if (unstable
+                || (now.isBefore(servingSince.plus(Timing.SOON)) && anyPageBeganWith(outage.startedAt(), others))) {
+            outage = outage.interrupted();
+        } else {
+            recoveringPages = others.stream()
+                    .filter(each -> each.severity().pages() && each.recovering())
+                    .map(Verdict::topic)
+                    .collect(Collectors.toSet());
+            end(now);
+        }
+    }
+
+    private void end(Instant now) {
+        outage = outage == null ? null : outage.ended(now);
+        accountedUntil = now;
+        interruption = null;
+        firing = null;
+        damped = false;
+    }
+
+    /** A page of any kind that begins with an outage shares its alert. Its symptoms can precede the 503. */
+    private static boolean anyPageBeganWith(Instant start, List<Verdict> verdicts) {
+        return verdicts.stream()
+                .anyMatch(each -> each.severity().pages()
+                        && !each.recovering()
+                        && !each.since().isBefore(start.minus(Timing.SOON)));
+    }
+
+    /** Whether time alone can change the result, even if the cluster is ready. */
+    boolean isDue(ClusterState state, Instant now) {
+        return firing != null || DowntimeBudget.isBeingSpent(state, now);
+    }
+
+    /** The present outage, or the latest if it ended after the given time. */
+    @Nullable
+    Outage since(Instant time) {
+        return outage != null && (outage.open() || outage.endedWithin(Duration.ZERO, time)) ? outage : null;
+    }
+
+    /** The condition; null unless it fires. */
+    @Nullable
+    IncidentCondition condition(Instant now) {
+        if (firing == null) {
+            return null;
+        }
+        HeldBackBy heldBackBy = planned ? HeldBackBy.PLANNED_WORK : null;
+        return new IncidentCondition(
+                CONDITION.key(), null, firing, start(now), true, heldBackBy, damped, interruption == null);
+    }
+
+    private Instant start(Instant now) {
+        if (outage != null && outage.open()) {
+            return outage.startedAt();
+        }
+        return interruption == null ? now : interruption.since();
+    }
+
+    /** The verdict on the present interruption. Null without one, and while it is too short to be worth persisting. */
+    @Nullable
+    Verdict verdict(WatchPlan plan, Instant now) {
+        if (interruption == null || (firing == null && !interruption.hasLasted(Interruption.WARM_UP, now))) {
+            return null;
+        }
+        VerdictState state = firing == null ? VerdictState.PENDING : VerdictState.FIRING;
+        Severity severity = Objects.requireNonNullElse(firing, Severity.PAGE);
+        return new Verdict(
+                plan.watched(),
+                CONDITION.concern(),
+                CONDITION.key(),
+                null,
+                state,
+                state,
+                severity,
+                now,
+                interruption.since(),
+                CONDITION.key(),
+                Map.of());
+    }
+}

@@ -1,0 +1,111 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.state.picture.LinkGraph;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds when clients began to fail, which is often before any member reports a fault. Immutable.
+ *
+ * @param leader the leader at the latest proof of service
+ * @param committedAt the latest commit that a follower or a write check has shown
+ * @param pause the latest gap between two commits. A follower can show the next leader's commits before that leader is scraped
+ */
+record FailureOnset(
+        @Nullable String leader,
+        Instant committedAt,
+        @Nullable Pause pause) {
+
+    static final FailureOnset NONE = new FailureOnset(null, Instant.MIN, null);
+
+    /** A time without commits. */
+    record Pause(Instant from, Instant until) {}
+
+    /** Records a reading that proves service. */
+    FailureOnset served(ClusterState cluster, Instant now) {
+        ObservedMember current = cluster.lastLeader();
+        String name = current == null ? null : current.name();
+        Instant at = Instants.later(committedAt, followerCommits(cluster, name) ? now : lastWrite(cluster));
+        boolean paused = at.isAfter(committedAt.plus(cluster.plan().staleAfter()));
+        return new FailureOnset(name, at, paused ? new Pause(committedAt, at) : pause);
+    }
+
+    /** Since when the leader has neither responded nor committed; now if it responds. */
+    Instant leaderSilentSince(ClusterState cluster, Instant now) {
+        return silentSince(cluster, committedAt, now);
+    }
+
+    /** Members keep their roles until they notice lost links, but the commits of a busy cluster stop at once. */
+    Instant ofOutage(ClusterState cluster, Instant unprovenSince) {
+        boolean busy = pause != null && committedAt.isAfter(pause.until());
+        return busy && committedAt.isAfter(unprovenSince.minus(longestFailover(cluster)))
+                ? Instants.earlier(unprovenSince, committedAt)
+                : unprovenSince;
+    }
+
+    /** A leader that is cut off responds and keeps its claim, so only the pause of its followers' commits shows when writes stopped. */
+    Instant ofFailover(ClusterState cluster, Instant end) {
+        Instant committed =
+                pause != null && !end.isAfter(pause.until().plus(cluster.plan().staleAfter()))
+                        ? pause.from()
+                        : committedAt;
+        ObservedMember former = cluster.member(Objects.requireNonNull(leader));
+        boolean deposed = former != null
+                && former.up()
+                && (cluster.claimants().contains(former)
+                        || !cluster.servingHistory(former.name()).isSound())
+                && committed.isAfter(end.minus(longestFailover(cluster)));
+        return deposed ? committed : silentSince(cluster, committed, end);
+    }
+
+    /** See {@link ServiceTimeline.Period#lostMember}. */
+    @Nullable
+    String lostMember(ClusterState cluster, Instant now) {
+        List<ObservedMember> stopped =
+                cluster.members().stream().filter(ObservedMember::stopped).toList();
+        if (stopped.size() > 1 && cluster.picture(now).quorum().isLost()) {
+            return null;
+        }
+        return stopped.stream()
+                .filter(member -> now.isBefore(
+                        Objects.requireNonNullElse(member.failingSince(), now).plus(Timing.SOON)))
+                .map(ObservedMember::name)
+                .findFirst()
+                .orElse(leader);
+    }
+
+    /** The start of the latest reading's write check, if it passed. */
+    static Instant lastWrite(ClusterState cluster) {
+        for (ClientCheck check : cluster.reading().status().checks()) {
+            if (check.passed() && check.kind() == ClientCheck.Kind.WRITE) {
+                return check.at();
+            }
+        }
+        return Instant.MIN;
+    }
+
+    private Instant silentSince(ClusterState cluster, Instant committed, Instant now) {
+        ObservedMember former = leader == null ? null : cluster.member(leader);
+        Instant failing = former == null ? null : former.failingSince();
+        return failing == null ? now : Instants.later(failing, committed);
+    }
+
+    private static Duration longestFailover(ClusterState cluster) {
+        return LinkGraph.lossShowsWithin(cluster.plan()).plus(cluster.plan().electionAllowance());
+    }
+
+    private static boolean followerCommits(ClusterState cluster, @Nullable String leader) {
+        ObservedMember member = cluster.member(cluster.reading().member());
+        return member != null
+                && member.up()
+                && !member.name().equals(leader)
+                && (member.increase(Signal.COMMIT_INDEX) > 0 || member.increase(Signal.ROUNDS_FINALIZED) > 0);
+    }
+}

@@ -1,0 +1,132 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.state.ServiceTimeline.Kind;
+import io.quorumwatch.state.ServiceTimeline.Period;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Extends a {@link ServiceTimeline} with each reading. Immutable.
+ *
+ * <p>{@link Service} waits for an election before it reports an outage, but clients fail from the start. So time without proof stays
+ * pending until later readings show what it was: an outage or a failover makes it downtime, and a return of the same leader does not.
+ *
+ * @param pendingSince the start of the time without proof that is in no period yet; null while there is proof
+ * @param reportedAt when a watcher last reported an outage
+ */
+record TimelineRecorder(
+        ServiceTimeline timeline,
+        FailureOnset onset,
+        @Nullable Instant pendingSince,
+        Instant reportedAt) {
+
+    static final TimelineRecorder NONE = continuing(ServiceTimeline.EMPTY);
+
+    /** Longer than any system takes to notice that it has lost its leader. A later failure says nothing about the time before. */
+    private static final Duration MAX_PENDING = Duration.ofMinutes(1);
+
+    /** What the latest readings show, without any allowance. */
+    enum Evidence {
+        SERVES,
+        FAILS,
+        /** No member responds. */
+        BLIND,
+        /** Some members respond, and those that do not may serve. */
+        UNDECIDED
+    }
+
+    static TimelineRecorder continuing(ServiceTimeline timeline) {
+        return new TimelineRecorder(timeline, FailureOnset.NONE, null, Instant.MIN);
+    }
+
+    /** Records that the agent had no readings until now. */
+    TimelineRecorder withGap(Instant now) {
+        Period gap = unseen(Objects.requireNonNullElse(timeline.until(), now), now, Service.Reason.NOT_SCRAPED);
+        return new TimelineRecorder(timeline.with(gap), FailureOnset.NONE, null, reportedAt);
+    }
+
+    /**
+     * Records the latest reading, which the cluster state already contains.
+     *
+     * @param reason why there is no proof; if this reading has brought one, why there was none before
+     */
+    TimelineRecorder with(ClusterState cluster, Evidence evidence, Service.@Nullable Reason reason, Instant now) {
+        Verdict outage = evidence == Evidence.BLIND ? null : cluster.findings().outage();
+        Instant round = cluster.findings().lastRoundAt();
+        if (outage != null) {
+            // A condition that returns within its recovery period keeps its first start.
+            Instant since = outage.since().isBefore(reportedAt) ? now : outage.since();
+            Instant from = round != null && Condition.ROUND_STALL.isOf(outage) ? round : since;
+            return new TimelineRecorder(down(cluster, from, now, outage.condition()), onset, now, now);
+        }
+        if (round != null && awaitsRound(cluster, evidence, now)) {
+            return decided(down(cluster, round, now, "no-round"), now);
+        }
+        if (evidence == Evidence.SERVES) {
+            return served(cluster, reason == Service.Reason.CANNOT_SEE, now);
+        }
+        Instant since = pendingSince != null ? pendingSince : onset.leaderSilentSince(cluster, now);
+        if (evidence == Evidence.FAILS) {
+            return decided(
+                    down(
+                            cluster,
+                            onset.ofOutage(cluster, since),
+                            now,
+                            Objects.requireNonNull(reason).word()),
+                    now);
+        }
+        boolean staysUnseen = timeline.kind() == Kind.UNSEEN && reason == Service.Reason.CANNOT_SEE;
+        if (evidence == Evidence.BLIND || staysUnseen || now.isAfter(since.plus(MAX_PENDING))) {
+            return decided(timeline.with(unseen(since, now, Service.Reason.CANNOT_SEE)), now);
+        }
+        return new TimelineRecorder(
+                timeline, onset, Instants.later(since, FailureOnset.lastWrite(cluster)), reportedAt);
+    }
+
+    /** Where rounds are the service, a fault that delays one began with the round before, and only the next round ends it. */
+    private boolean awaitsRound(ClusterState cluster, Evidence evidence, Instant now) {
+        if (evidence == Evidence.BLIND
+                || !cluster.findings().isRoundOverdue(cluster.plan().terms(), now)) {
+            return false;
+        }
+
+        return evidence == Evidence.FAILS
+                || cluster.findings().lacksRoundAfterDowntime(timeline)
+                || (evidence == Evidence.UNDECIDED && cluster.members().stream().anyMatch(ObservedMember::stopped));
+    }
+
+    private TimelineRecorder served(ClusterState cluster, boolean wasUnseen, Instant now) {
+        ObservedMember leader = cluster.lastLeader();
+        ServiceTimeline next = timeline;
+        if (onset.leader() != null && leader != null && !leader.name().equals(onset.leader())) {
+            // The new leader is the sole one only when the former has given up its claim, which can be much later.
+            Instant until = pendingSince == null ? leader.leadsSince() : now;
+            Instant from =
+                    Instants.earlier(Objects.requireNonNullElse(pendingSince, until), onset.ofFailover(cluster, until));
+            next = until.isAfter(from) ? down(cluster, from, until, "failover") : next;
+        } else if (pendingSince != null && wasUnseen) {
+            next = next.with(unseen(pendingSince, now, Service.Reason.CANNOT_SEE));
+        }
+        Instant from = pendingSince == null ? Objects.requireNonNullElse(next.until(), now) : now;
+        Period serving = new Period(Kind.SERVING, from, Instants.later(from, now), Serving.SERVING, null);
+        return new TimelineRecorder(next.with(serving), onset.served(cluster, now), null, reportedAt);
+    }
+
+    private TimelineRecorder decided(ServiceTimeline next, Instant now) {
+        return new TimelineRecorder(next, onset, now, reportedAt);
+    }
+
+    private ServiceTimeline down(ClusterState cluster, Instant from, Instant until, String evidence) {
+        String member = onset.lostMember(cluster, cluster.reading().answeredAt());
+        return timeline.with(new Period(Kind.DOWN, Instants.earlier(from, until), until, evidence, member));
+    }
+
+    private static Period unseen(Instant from, Instant until, Service.Reason reason) {
+        return new Period(Kind.UNSEEN, Instants.earlier(from, until), until, reason.word(), null);
+    }
+}
