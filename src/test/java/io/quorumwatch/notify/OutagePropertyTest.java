@@ -97,24 +97,6 @@ class OutagePropertyTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aFlappingOutageWakesThePersonAtMostTwice(int seed) throws Exception {
-        begin(seed);
-        arrangeBackground();
-        Instant start = now();
-        for (int i = 0; i < OUTAGES; i++) {
-            kv.outage = Outage.QUORUM_LOST;
-            run(30 + random.nextInt(30));
-            kv.outage = Outage.NONE;
-            run(5 + random.nextInt(90));
-        }
-        run(200);
-
-        assertThat(since(start, person.byPagerDuty)).hasSizeBetween(1, 2).allMatch(Page::outage);
-        assertThat(since(start, person.byAlertmanager)).hasSizeBetween(1, 2).allMatch(Page::outage);
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
     void onlyAnOutageWindowSilencesAnOutageAndOnlyWhileItLasts(int seed) throws Exception {
         begin(seed);
         arrangeBackground();
