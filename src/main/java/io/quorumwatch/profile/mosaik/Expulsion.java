@@ -13,14 +13,14 @@ import java.util.List;
 
 /**
  * Whether a member is expelled. That no log says so is only worth something where a log would: a refused member says it aloud, but not
- * before it tries again; its judges say it at once, at the level of bonds, which is mostly switched off (facts/mosaik.md 0 and 4.2).
+ * before it tries again; its judges say it at once, at the level of bonds, which is mostly switched off.
  *
  * @param refused the others refuse it, by somebody's log
  * @param alone it lives, and has no bond
  */
 record Expulsion(Fact refused, Fact alone) {
 
-    /** Who lost its bonds has tried again by then (facts/mosaik.md 3.4). */
+    /** Who lost its bonds has tried again by then. */
     private static final Duration TRIES_AGAIN = Duration.ofMillis(67_500);
 
     public static Expulsion of(CaseFile file, MemberCase member, Instant now) {

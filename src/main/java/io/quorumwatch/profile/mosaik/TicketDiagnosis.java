@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One member is expelled by all others while it lives: its ticket has expired, clocks differ, its image is another, or it is in
- * another group. The library refuses them all with the same words (facts/mosaik.md 6), so they are told apart as far as the evidence goes.
+ * another group. The library refuses them all with the same words, so they are told apart as far as the evidence goes.
  */
 public final class TicketDiagnosis implements Diagnosis {
 
