@@ -12,7 +12,9 @@ import io.vertx.micrometer.MetricsDomain;
 import io.vertx.micrometer.MetricsNaming;
 import io.vertx.micrometer.MicrometerMetricsFactory;
 import io.vertx.micrometer.MicrometerMetricsOptions;
+import io.vertx.micrometer.backends.BackendRegistries;
 import java.util.EnumSet;
+import java.util.UUID;
 
 /** The stock Vert.x meters, with the rarely used ones exported as 0 from the start instead of appearing on first use. */
 public record EagerMetricsFactory(MeterRegistry registry) implements VertxMetricsFactory {
@@ -32,7 +34,7 @@ public record EagerMetricsFactory(MeterRegistry registry) implements VertxMetric
 
     @Override
     public io.vertx.core.spi.metrics.VertxMetrics metrics(VertxOptions options) {
-        var stock = new MicrometerMetricsFactory(registry).metrics(options);
+        var stock = stockMetrics(options);
         MetricsNaming names = MetricsNaming.v4Names().withBaseName(MetricsDomain.EVENT_BUS.getPrefix());
         Counter.builder(names.getEbReplyFailures())
                 .description("Failed event bus requests")
@@ -49,6 +51,22 @@ public record EagerMetricsFactory(MeterRegistry registry) implements VertxMetric
                 .register(registry);
         registerGauge(stock.createHttpServerMetrics(new HttpServerConfig(), null, null));
         return stock;
+    }
+
+    /**
+     * Vert.x keeps one registry for each name in a JVM, and ignores ours if the name is taken. The first instance keeps the default name,
+     * under which an application may look it up.
+     */
+    private io.vertx.core.spi.metrics.VertxMetrics stockMetrics(VertxOptions options) {
+        VertxOptions own = new VertxOptions(options);
+        synchronized (EagerMetricsFactory.class) {
+            if (options.getMetricsOptions() instanceof MicrometerMetricsOptions metrics
+                    && BackendRegistries.getNow(metrics.getRegistryName()) != null) {
+                own.setMetricsOptions(
+                        new MicrometerMetricsOptions(metrics).setRegistryName("quorumwatch-" + UUID.randomUUID()));
+            }
+            return new MicrometerMetricsFactory(registry).metrics(own);
+        }
     }
 
     /** A gauge reads the library's own state, so only the library can register it. No enabled label needs the request. */
