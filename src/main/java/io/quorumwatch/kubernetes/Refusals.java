@@ -52,7 +52,7 @@ record Refusals(
                 .ifPresent(sentences::add);
         if (workload.intent() == Workload.Intent.ORPHAN) {
             sentences.add(
-                    "Its StatefulSet is gone, so nothing would replace it. To take the cluster down, use kubectl delete while its node is not cordoned.");
+                    "Its StatefulSet is gone, so nothing would replace it. Create the StatefulSet again, or use the override on each pod to take the cluster down.");
         } else if (workload.intent() == Workload.Intent.SCALE_DOWN
                 && !refused.hasOwnFault()
                 && cause.kind() == Decision.Kind.REFUSED) {

@@ -30,6 +30,11 @@ record Removal(String namespace, String name, String user, boolean dryRun, JsonN
                 || (user.startsWith(CONTROLLERS) && user.matches(".*(-controller|-collector)"));
     }
 
+    /** Whether the caller is a service account, other than those of the built-in controllers. */
+    boolean isByOperator() {
+        return user.startsWith("system:serviceaccount:") && !isByKubernetes();
+    }
+
     boolean isByStatefulSet() {
         return user.equals(CONTROLLERS + "statefulset-controller");
     }

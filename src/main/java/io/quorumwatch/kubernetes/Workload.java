@@ -7,8 +7,10 @@ import io.quorumwatch.client.PodObject;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,9 @@ record Workload(Intent intent, NodeState node, JsonNode statefulSet) {
     private static final String GARBAGE_COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector";
 
     private static final String NAME = "[a-z0-9][a-z0-9.-]*";
+
+    /** Karpenter and cluster-autoscaler drain a node under these taints, without cordoning it. */
+    private static final Set<String> DRAIN_TAINTS = Set.of("karpenter.sh/disrupted", "ToBeDeletedByClusterAutoscaler");
 
     enum Intent {
         /** The pod will be replaced, as far as the guard can tell. */
@@ -49,13 +54,15 @@ record Workload(Intent intent, NodeState node, JsonNode statefulSet) {
         LOST;
 
         static NodeState of(JsonNode node) {
-            boolean outOfService = node.at("/spec/taints")
+            List<String> taints = node.at("/spec/taints")
                     .valueStream()
-                    .anyMatch(taint -> taint.path("key").asText().equals("node.kubernetes.io/out-of-service"));
-            if (node.isMissingNode() || outOfService) {
+                    .map(taint -> taint.path("key").asText())
+                    .toList();
+            if (node.isMissingNode() || taints.contains("node.kubernetes.io/out-of-service")) {
                 return LOST;
             }
-            return node.at("/spec/unschedulable").asBoolean() ? CORDONED : IN_SERVICE;
+            boolean draining = taints.stream().anyMatch(DRAIN_TAINTS::contains);
+            return draining || node.at("/spec/unschedulable").asBoolean() ? CORDONED : IN_SERVICE;
         }
     }
 
@@ -94,9 +101,10 @@ record Workload(Intent intent, NodeState node, JsonNode statefulSet) {
         });
     }
 
-    /** Whether the whole cluster is being taken down. Orphaned pods stay protected from drains and from Kubernetes itself. */
+    /** Whether the whole cluster is being taken down. An operator does that by deleting orphaned pods, and cannot use the override.
+     * They stay protected from people, drains and Kubernetes itself. */
     boolean isTeardown(Removal removal) {
-        boolean deliberate = !removal.isEviction() && !removal.isByKubernetes() && node != NodeState.CORDONED;
+        boolean deliberate = !removal.isEviction() && removal.isByOperator() && node != NodeState.CORDONED;
         return intent == Intent.END || (intent == Intent.ORPHAN && deliberate);
     }
 

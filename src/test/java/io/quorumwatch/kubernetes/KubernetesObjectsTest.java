@@ -152,4 +152,15 @@ class KubernetesObjectsTest {
                 .extracting(Removal::name, Removal::dryRun)
                 .containsExactly(name, dryRun);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "karpenter.sh/disrupted, CORDONED",
+        "ToBeDeletedByClusterAutoscaler, CORDONED",
+        "DeletionCandidateOfClusterAutoscaler, IN_SERVICE"
+    })
+    void anAutoscalersDrainCountsAsACordon(String taint, NodeState expected) {
+        assertThat(NodeState.of(Pods.yaml("spec: {taints: [{key: " + taint + "}]}")))
+                .isEqualTo(expected);
+    }
 }

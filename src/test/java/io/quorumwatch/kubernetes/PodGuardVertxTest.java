@@ -205,7 +205,7 @@ class PodGuardVertxTest {
     }
 
     @Test
-    void orphansAreProtectedFromDrainsAndFromKubernetes() throws Exception {
+    void orphansAreProtectedFromPeopleDrainsAndKubernetes() throws Exception {
         cluster.kubernetes.orphan();
         cluster.pass(1);
         assertThat(cluster.evict(2).allowed()).isTrue();
@@ -215,8 +215,9 @@ class PodGuardVertxTest {
         assertThat(cluster.delete(1, "system:serviceaccount:kube-system:node-controller")
                         .allowed())
                 .isFalse();
-        cluster.kubernetes.cordoned = true;
         assertThat(refusal(1)).contains("Its StatefulSet is gone");
+        cluster.kubernetes.cordoned = true;
+        assertThat(cluster.delete(1, ScriptedOperator.USER).allowed()).isFalse();
         cluster.kubernetes.cordoned = false;
         cluster.kubernetes.replicas.put("etcd", 3);
         assertThat(refusal(1)).as("a new StatefulSet adopts them").startsWith("majority-at-risk");

@@ -94,6 +94,7 @@ class ApiServerIT {
             aBrokenMemberHoldsTheOthersAndIsDiagnosed(pods);
             thePodOfALostNodeGoesAtOnce(pods);
             thereIsAlwaysAWayOut(pods);
+            orphansStayProtected(pods);
             aDeletionThatPassesTheGuardByIsReported(pods);
             aDeadAgentAllowsEverything(pods);
         }
@@ -292,6 +293,14 @@ class ApiServerIT {
         assertThat(warned.text()).contains("Removing etcd-0 is not safe");
         pods.reload("enforce");
         assertThat(pods.deleteDryRun("etcd-0").status()).isEqualTo(429);
+    }
+
+    private void orphansStayProtected(GuardedPods pods) throws Exception {
+        tools.run("kubectl", "delete", "statefulset/etcd", "--namespace=storage", "--cascade=orphan", "--wait=false");
+
+        GuardedPods.Response response = pods.deleteDryRun("etcd-0");
+        assertThat(response.status()).as("deleting an orphan").isEqualTo(429);
+        assertThat(response.text()).contains("Its StatefulSet is gone", "quorumwatch.io/allow-deletion");
     }
 
     private void installsAndUpgradesToAFleet() {

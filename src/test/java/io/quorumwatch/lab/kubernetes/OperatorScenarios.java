@@ -72,7 +72,8 @@ final class OperatorScenarios {
         site.discard();
         long began = Time.now();
         site.kubectl("delete statefulset orders --cascade=orphan");
-        site.pods().keySet().stream().sorted().forEach(pod -> site.kubectl("delete pod " + pod));
+        String asOperator = " --as=system:serviceaccount:default:postgres-operator --as-group=system:masters";
+        site.pods().keySet().stream().sorted().forEach(pod -> site.kubectl("delete pod " + pod + asOperator));
         require(site.pods().isEmpty(), "pods remain: " + site.pods());
         return "all pods were gone after " + (Time.now() - began) / 1000 + " s";
     }
