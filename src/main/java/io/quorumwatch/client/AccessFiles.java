@@ -95,7 +95,8 @@ public record AccessFiles(FileSystem files, Duration handshakeTimeout) {
         return access.caFile() == null || access.insecureSkipVerify()
                 ? Future.succeededFuture()
                 : read(access.caFile())
-                        .map(certificates -> options.setTrustOptions(new PemTrustOptions().addCertValue(certificates)));
+                        .map(certificates -> options.setTrustOptions(
+                                new ChainReportingTrust(new PemTrustOptions().addCertValue(certificates))));
     }
 
     private Future<?> identity(Access access, ClientSSLOptions options) {

@@ -64,6 +64,9 @@ public final class TlsFailures {
         if (thrown.is(CertificateNotYetValidException.class)) {
             return failure(TlsFault.NOT_YET_VALID, date(thrown));
         }
+        if (thrown.is(MissingIssuerException.class)) {
+            return failure(TlsFault.UNTRUSTED, "; it sends no intermediate, so its chain may be incomplete");
+        }
         if (thrown.is(CertPathBuilderException.class)) {
             return failure(TlsFault.UNTRUSTED, "");
         }

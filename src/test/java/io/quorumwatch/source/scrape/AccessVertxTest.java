@@ -7,6 +7,7 @@ import static io.quorumwatch.source.scrape.ScrapeFixture.scraping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.config.ClientOptions;
 import io.quorumwatch.config.ClientOptions.Header;
 import io.quorumwatch.config.ClientOptions.Proxy;
@@ -137,6 +138,27 @@ class AccessVertxTest {
         Look look = lookWith(vertx, tlsMember(vertx), "https", trusting(null, "member.test", false));
         assertThat(look.failure()).isEqualTo(ScrapeFailure.TLS);
         assertThat(look.error()).isEqualTo("its certificate is not signed by a trusted authority");
+    }
+
+    @Test
+    void aCertificateWithoutItsIssuerMayHaveAnIncompleteChain(Vertx vertx) throws Exception {
+        Path root = Path.of("src/test/resources/tls/rsa.pem");
+        Look look = lookWith(vertx, tlsMember(vertx), "https", trusting(root, "member.test", false));
+        assertThat(look.cause().tls()).isEqualTo(TlsFault.UNTRUSTED);
+        assertThat(look.error()).endsWith("it sends no intermediate, so its chain may be incomplete");
+    }
+
+    @Test
+    void aCompleteChainOfAnotherAuthorityIsOnlyUntrusted(Vertx vertx, @TempDir Path directory) throws Exception {
+        Path chain = Files.writeString(
+                directory.resolve("chain.pem"),
+                Files.readString(AUTHORITY.resolveSibling("member.pem")) + Files.readString(AUTHORITY));
+        Look look = lookWith(
+                vertx,
+                tlsMember(vertx, chain.toString()),
+                "https",
+                trusting(AUTHORITY.resolveSibling("rsa.pem"), "member.test", false));
+        assertThat(look.error()).isEqualTo(TlsFault.UNTRUSTED.description());
     }
 
     @Test
