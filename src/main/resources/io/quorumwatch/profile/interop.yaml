@@ -125,7 +125,7 @@ rules:
     for: {warning: 10s, page: 10m}
     keep-firing: true
     summary: "Nodes disagree about a message on {member}"
-    description: "The source chain's node does not have the referenced log, but does not call that block safe. It may be on an abandoned fork."
+    description: "The source chain's node does not have the referenced log, but conflicts with another node or does not call that block safe. It may be on an abandoned fork."
   blocks-unchecked:
     concern: message
     value: blocks-unchecked

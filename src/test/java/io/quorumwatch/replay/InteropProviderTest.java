@@ -159,7 +159,7 @@ class InteropProviderTest {
         watch.nodeA.chain = fork;
         String valid = watch.b.execute(watch.sentByA());
         watch.watchFor(120);
-        assertThat(watch.says("nodes-disagree", "b")).startsWith("nodes disagree");
+        assertThat(watch.says("nodes-disagree", "b")).startsWith("a and b disagree");
         assertThat(watch.judge.incidents().toString()).doesNotContain("pause the bridge");
         watch.nodeA.chain = watch.a;
         watch.watchFor(30);

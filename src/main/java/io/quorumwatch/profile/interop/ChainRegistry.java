@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -74,12 +75,15 @@ final class ChainRegistry {
                 .reduce(own, (best, other) -> other.timestamp() > best.timestamp() ? other : best);
     }
 
-    /** Whether another up-to-date node of the same chain is on a different fork. */
-    boolean isForked(ChainFollower node) {
+    /** Another up-to-date node of the same chain that is on a different fork, unless the fork is known to begin above this block. */
+    Optional<ChainFollower> rival(ChainFollower node, long block) {
         return all().stream()
-                .anyMatch(other -> Objects.equals(other.chainId(), node.chainId())
+                .filter(other -> !other.equals(node)
+                        && Objects.equals(other.chainId(), node.chainId())
                         && other.heads.time() + FAILOVER_SECONDS >= node.heads.time()
-                        && node.heads.conflictsWith(other.heads));
+                        && node.heads.conflictsWith(other.heads)
+                        && !node.heads.agreesWith(other.heads, block))
+                .findFirst();
     }
 
     /** The metric label for a message's source chain. Senders choose the ID, so unknown ones share a label. */

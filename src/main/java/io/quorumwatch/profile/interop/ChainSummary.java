@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Presents the state of one chain as signals, as a line of evidence, and as details for the API and metrics. */
-record ChainSummary(ChainFollower chain, long now) {
+record ChainSummary(ChainFollower chain, ChainRegistry chains, long now) {
 
     private static final int MAX_TEXT = 200;
 
@@ -144,10 +144,20 @@ record ChainSummary(ChainFollower chain, long now) {
             problem = Validity.PENDING.text();
         }
         Identifier id = message.identifier();
-        return (message.impact == Impact.DISPUTED || message.impact == Impact.SAFETY_DISPUTED ? "nodes disagree: " : "")
+        return (message.impact == Impact.DISPUTED || message.impact == Impact.SAFETY_DISPUTED
+                        ? disputants(id) + " disagree: "
+                        : "")
                 + "block " + message.execution.block() + " log " + message.execution.logIndex() + " " + problem
                 + (id == null ? "" : " (" + id.text() + ")")
                 + (message.error != null && isUnverified(message) ? ": " + message.error : "");
+    }
+
+    private String disputants(@Nullable Identifier id) {
+        ChainFollower source = id == null ? null : chains.source(id.chain());
+        if (id == null || source == null) {
+            return "nodes";
+        }
+        return source.member + " and " + chains.rival(source, id.block()).orElse(chain).member;
     }
 
     private static String truncate(String text) {
@@ -155,7 +165,7 @@ record ChainSummary(ChainFollower chain, long now) {
     }
 
     /** Counts are listed for every source chain from the start, so that {@code increase()} sees the first event. */
-    DetailBoard.MemberDetails details(List<String> sourceChains) {
+    DetailBoard.MemberDetails details() {
         String chainId = chain.chainId();
         if (chainId == null || chain.heads.head() == null) {
             return new DetailBoard.MemberDetails(Map.of(), null, Stream::empty);
@@ -164,7 +174,7 @@ record ChainSummary(ChainFollower chain, long now) {
         Optional.ofNullable(chain.safe.block()).ifPresent(block -> heads.put(Calls.SAFE, block.number()));
         Optional.ofNullable(chain.finalized.block()).ifPresent(block -> heads.put(Calls.FINALIZED, block.number()));
         List<ChainProgress.MessageCount> counts = new ArrayList<>();
-        for (String source : sourceChains) {
+        for (String source : chains.labels()) {
             for (MessageStatus status : EnumSet.complementOf(EnumSet.of(MessageStatus.PENDING))) {
                 counts.add(new ChainProgress.MessageCount(source, status, chain.messages.total(source, status)));
             }

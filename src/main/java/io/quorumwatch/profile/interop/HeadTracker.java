@@ -2,6 +2,7 @@ package io.quorumwatch.profile.interop;
 
 import io.quorumwatch.source.rpc.Question;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -109,10 +110,24 @@ final class HeadTracker {
         return cache.get(number);
     }
 
-    /** Whether another node of the same chain has a different block at a height that both have read. */
+    /** Whether another node of the same chain has a different block at the greatest height that both have read. */
     boolean conflictsWith(HeadTracker other) {
-        Block common = height() <= other.height() ? head() : header(other.height());
-        return common != null && other.differs(common.number(), common.hash());
+        return alsoReadBy(other)
+                .max(Comparator.comparingLong(Block::number))
+                .filter(block -> other.differs(block.number(), block.hash()))
+                .isPresent();
+    }
+
+    /** Whether both nodes are known to have the same block at this height, because they share it or a descendant. */
+    boolean agreesWith(HeadTracker other, long number) {
+        return alsoReadBy(other)
+                .anyMatch(block -> Long.compareUnsigned(block.number(), number) >= 0
+                        && !other.differs(block.number(), block.hash()));
+    }
+
+    private Stream<Block> alsoReadBy(HeadTracker other) {
+        return Stream.concat(anchors.values().stream(), cache.values().stream())
+                .filter(block -> other.known(block.number()) != null);
     }
 
     String epoch() {

@@ -23,7 +23,7 @@ enum Impact {
             return executedSafely ? CROSS_SAFE : INVALID;
         }
         ChainFollower source = chains.source(id.chain());
-        if (source == null) {
+        if (source == null || chains.rival(source, id.block()).isPresent()) {
             return DISPUTED;
         }
         Block sourceSafe = source.heads.safe();
@@ -32,8 +32,7 @@ enum Impact {
                         || id.timestamp() < sourceSafe.timestamp())) {
             return executedSafely ? CROSS_SAFE : INVALID;
         }
-        if (source.heads.time() < Math.max(message.executedAt, executing.heads.time() - MAX_SOURCE_LAG_SECONDS)
-                || chains.isForked(source)) {
+        if (source.heads.time() < Math.max(message.executedAt, executing.heads.time() - MAX_SOURCE_LAG_SECONDS)) {
             return DISPUTED;
         }
         return executedSafely ? SAFETY_DISPUTED : INVALID;

@@ -173,7 +173,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
         }
         ChainFollower chain = set.chains.get(member);
         chain.updateProgress(set.now());
-        ChainSummary summary = new ChainSummary(chain, set.now());
+        ChainSummary summary = new ChainSummary(chain, set.chains, set.now());
         boolean serving = head != null || response.isRateLimited();
         if (serving) {
             signals.set(Signal.IN_GROUP, 1);
@@ -214,11 +214,12 @@ public final class InteropDeriver implements Deriver, RpcSession {
             chain.recentHeads.restarted();
         }
         details.put(
-                chain.member, new ChainSummary(chain, look.answeredAt().getEpochSecond()).details(set.chains.labels()));
+                chain.member,
+                new ChainSummary(chain, set.chains, look.answeredAt().getEpochSecond()).details());
     }
 
     private void publish(ChainFollower chain) {
-        details.put(chain.member, new ChainSummary(chain, set.now()).details(set.chains.labels()));
+        details.put(chain.member, new ChainSummary(chain, set.chains, set.now()).details());
     }
 
     @Override
