@@ -505,15 +505,20 @@ restart-advice:
         [connections-failing, no-serving-member, cluster-not-ready, member-not-serving, bond-missing, partition, member-degraded,
          member-booting, lead-change-stuck, quorum-margin, quorum-lost, leader-absent, elector-absent, election-fruitless,
          primary-elections-failing, replicas-ineligible, replica-receipts-stale, quorum-rollbacks, peer-retry-pressure, proposals-failing,
-         proxy-requests-failing, server-registry-incomplete, node-deregistered, bond-flapping]
+         proxy-requests-failing, server-registry-incomplete, node-deregistered, bond-flapping, member-down, member-unstable, crash-loop]
     - conditions: [replica-data-gap]
       refuse: [*unflushed]
       despite: &degraded
         [member-degraded, replica-data-gap, member-down, member-booting, lead-change-stuck, quorum-margin, quorum-lost, leader-absent,
          election-fruitless, primary-elections-failing, replicas-ineligible, replica-receipts-stale, quorum-rollbacks, peer-retry-pressure,
          proposals-failing, proxy-requests-failing, server-registry-incomplete, node-deregistered, bond-flapping,
-         database-write-failed]
+         database-write-failed, crash-loop]
     - {signal: degraded, despite: *degraded}
+    # Only a restart makes the Elector forget a Primary that has resigned.
+    - cause: primary-not-replaced
+      despite:
+        [leader-absent, no-serving-member, cluster-not-ready, member-not-serving, bond-missing, partition, quorum-margin, proposals-failing,
+         proxy-requests-failing, peer-retry-pressure, replica-receipts-stale]
     # The Primary needs no Replica: without receipts it writes to object storage.
     - fault: failing
       despite:

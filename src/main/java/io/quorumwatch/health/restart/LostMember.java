@@ -97,10 +97,24 @@ record LostMember(
                 || (Condition.HISTORY_DIVERGING.isOf(verdict) && leadsAnEmptyBranch());
     }
 
-    /** Clients see only finalized rounds, so the log of a process that has finalized none holds nothing of theirs. */
+    /** Clients see only finalized rounds, so a branch of the log on which none was finalized holds nothing of theirs. */
     private boolean leadsAnEmptyBranch() {
         return target.current(Signal.LEADS) > 0
-                && target.current(Signal.ROUNDS_FINALIZED) == 0
-                && conditions.roundsAreStalled();
+                && conditions.roundsAreStalled()
+                && (target.current(Signal.ROUNDS_FINALIZED) == 0 || lostItsPeersAfterTheLastRound());
+    }
+
+    /** An agent that never saw the member linked cannot know what it has finalized alone. The last common round can be seen just
+     * after the links were lost, but a branch begins only with an election. */
+    private boolean lostItsPeersAfterTheLastRound() {
+        Instant aloneSince = target.participation().unlinkedSince();
+        return aloneSince != null
+                && target.participation().everLinked()
+                && conditions
+                        .roundsStalledSince()
+                        .map(since -> since.minus(state.plan().terms().roundStallLimit()))
+                        .filter(lastRound -> lastRound.isBefore(
+                                aloneSince.plus(state.plan().terms().electionTimeout())))
+                        .isPresent();
     }
 }

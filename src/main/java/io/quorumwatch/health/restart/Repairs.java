@@ -2,6 +2,7 @@ package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.RestartPolicy.Fault;
@@ -27,12 +28,20 @@ record Repairs(
         return target.checks().stream().anyMatch(check -> check.fault() == ClientCheck.Fault.CERTIFICATE_EXPIRED);
     }
 
+    /** Whether the verdict does not block the repair. Peers that crash on an expired certificate leave conditions unknown each time. */
+    boolean tolerates(Repair repair, Verdict verdict) {
+        return repair.despite().contains(verdict.condition())
+                || (repair.fault() == Fault.CERTIFICATE_EXPIRED
+                        && verdict.state() == VerdictState.UNKNOWN
+                        && !quorum.voters().stream().allMatch(ObservedMember::up));
+    }
+
     private boolean needs(Repair repair) {
         if (repair.fault() == Fault.CERTIFICATE_EXPIRED) {
-            // A peer may be starting, because it cannot join before this member has a valid certificate.
+            // A peer may be starting or crashing, because it cannot join before this member has a valid certificate.
             return presentsExpiredCertificate()
                     && state.service(now).fails()
-                    && quorum.voters().stream().allMatch(ObservedMember::up);
+                    && quorum.voters().stream().noneMatch(Repairs::mayLeadUnseen);
         }
         String signal = repair.signal();
         return !target.signals().isTrue(Signal.LEADS)
@@ -40,6 +49,11 @@ record Repairs(
                         || repair.conditions().stream()
                                 .anyMatch(key -> conditions.state(key, target.name()) == VerdictState.FIRING)
                         || (repair.fault() == Fault.FAILING && failsBesideAServingLeader()));
+    }
+
+    /** The refusals that protect a leader's unstored data need its current signals. */
+    private static boolean mayLeadUnseen(ObservedMember voter) {
+        return !voter.up() && !voter.stopped() && !voter.signals().isFalse(Signal.LEADS);
     }
 
     /** No other voter may be away, so that members restart one at a time. */

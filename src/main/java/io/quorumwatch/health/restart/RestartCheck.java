@@ -294,7 +294,7 @@ final class RestartCheck {
     private Optional<RestartAdvice> checkRepair() {
         return repairs.needed()
                 .map(repair -> checkRefusals(repair.refusals().stream())
-                        .or(() -> checkConditions(verdict -> repair.despite().contains(verdict.condition())))
+                        .or(() -> checkConditions(verdict -> repairs.tolerates(repair, verdict)))
                         .orElseGet(() -> advice(Reason.REPAIRS_MEMBER, List.of())));
     }
 

@@ -1,0 +1,90 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.health.restart.RestartAdvice;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Advice approves the restart that ends an outage, and nothing drastic rests on one witness. The expectations are model-labelled. */
+@Tag("simulation")
+class HarmlessAdviceTest {
+
+    @Test
+    void netsysElectorMayRestartOnceStorageWorksAgain() {
+        Replayed replayed = Replayed.of("findings/netsy/conflicting-retries");
+
+        assertThat(replayed.adviceAt(40, "node-3").message()).contains("Repair the storage first");
+        assertApproved(replayed, "node-3", 60, Replayed.END);
+        assertThat(replayed.firingAt(Replayed.END)).doesNotContain("object-storage-failing");
+        assertThat(replayed.adviceAt(Replayed.END, "node-1").safe()).isFalse();
+    }
+
+    @Test
+    void netsysElectorStaysApprovedWhileRenewedReplicasCrash() {
+        Replayed replayed = Replayed.of("findings/netsy/certificates-renewed");
+
+        assertThat(replayed.adviceAt(90, "node-2").message()).contains("not yet in object storage");
+        assertApproved(replayed, "node-2", 110, Replayed.END);
+    }
+
+    @Test
+    void onlyTheZipnetServerWithTheExpiredTicketMayRestart() {
+        Replayed replayed = Replayed.of("findings/zipnet/ticket-renewed");
+
+        assertApproved(replayed, "server-3", 95, 130);
+        assertThat(replayed.adviceAt(120, "server-1").safe()).isFalse();
+        assertThat(replayed.adviceAt(120, "server-2").safe()).isFalse();
+    }
+
+    @Test
+    void aNodeThatCallsAWrongForkSafeOnlyDisputesMessages() {
+        Replayed replayed = Replayed.of("findings/interop/wrong-fork");
+
+        assertThat(replayed.fired()).doesNotContain("message-invalid", "cross-safety-violated");
+        assertThat(replayed.firstFiring("nodes-disagree").evidence().toString()).contains("op-1 and op-2 disagree");
+    }
+
+    @Test
+    void aPrimaryThatExitedCleanlyIsNoSplitBrain() {
+        assertThat(Replayed.of("findings/patroni/clean-reboot").fired()).containsExactly("member-down");
+    }
+
+    @Test
+    void aClientCheckShowsTheExitThatEveryScrapeMissed(@TempDir Path copy) throws IOException {
+        Path recording = Path.of("src/test/resources/findings/patroni/clean-reboot");
+        for (String file : List.of(RecordingFiles.CONFIG, "recording.json")) {
+            Files.copy(recording.resolve(file), copy.resolve(file));
+        }
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(recording.resolve("pages.jsonl.gz")));
+                OutputStream out = new GZIPOutputStream(Files.newOutputStream(copy.resolve("pages.jsonl.gz")))) {
+            List<String> scrapes = new ArrayList<>(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList());
+            assertThat(scrapes.removeIf(line -> line.contains("\"error\":\"refused\"")))
+                    .isTrue();
+            out.write((String.join("\n", scrapes) + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+
+        assertThat(Replayed.of(copy).fired()).containsExactly("member-down");
+    }
+
+    private static void assertApproved(Replayed replayed, String member, double from, double to) {
+        assertThat(replayed.adviceAt(from, member)).matches(RestartAdvice::safe);
+        assertThat(replayed.advice())
+                .filteredOn(change -> change.member().equals(member))
+                .filteredOn(change -> replayed.secondOf(change.at()) > from && replayed.secondOf(change.at()) < to)
+                .allMatch(change -> change.advice().safe());
+    }
+}
