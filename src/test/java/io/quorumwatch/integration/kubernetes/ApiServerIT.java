@@ -94,8 +94,8 @@ class ApiServerIT {
             aBrokenMemberHoldsTheOthersAndIsDiagnosed(pods);
             thePodOfALostNodeGoesAtOnce(pods);
             thereIsAlwaysAWayOut(pods);
-            orphansStayProtected(pods);
             aDeletionThatPassesTheGuardByIsReported(pods);
+            orphansStayProtected(pods);
             aDeadAgentAllowsEverything(pods);
         }
     }
@@ -298,9 +298,11 @@ class ApiServerIT {
     private void orphansStayProtected(GuardedPods pods) throws Exception {
         tools.run("kubectl", "delete", "statefulset/etcd", "--namespace=storage", "--cascade=orphan", "--wait=false");
 
-        GuardedPods.Response response = pods.deleteDryRun("etcd-0");
-        assertThat(response.status()).as("deleting an orphan").isEqualTo(429);
-        assertThat(response.text()).contains("Its StatefulSet is gone", "quorumwatch.io/allow-deletion");
+        Eventually.passes("deleting an orphan is refused", Waiting.LIMIT, () -> {
+            GuardedPods.Response response = pods.deleteDryRun("etcd-" + (3 - evicted));
+            assertThat(response.status()).isEqualTo(429);
+            assertThat(response.text()).contains("Its StatefulSet is gone", "quorumwatch.io/allow-deletion");
+        });
     }
 
     private void installsAndUpgradesToAFleet() {
