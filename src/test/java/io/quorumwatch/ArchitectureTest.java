@@ -61,7 +61,7 @@ class ArchitectureTest {
     /** What hears and speaks on the bus, and does nothing else. */
     private static final String SHELLS =
             ".*\\.(ConcernWatcher|HeartbeatTimer|UniverseWatcher|SelfWatcher|WatchedCluster"
-                    + "|HealthAggregator|VerdictAddresses|ReportRequests|IncidentTracker|TrackedCluster|Journal|HistoryRecorder)(\\$.*)?";
+                    + "|HealthAggregator|FindingsPublisher|VerdictAddresses|ReportRequests|IncidentTracker|TrackedCluster|Journal|HistoryRecorder)(\\$.*)?";
 
     @Test
     void theBusKnowsNothingSoThatSubscribersNeedNothingElse() {

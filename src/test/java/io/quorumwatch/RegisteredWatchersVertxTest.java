@@ -188,6 +188,8 @@ class RegisteredWatchersVertxTest {
                         .details())
                 .containsEntry("severity", "page");
         host.awaitMessage("the canary key is gone");
+        await(() -> assertThat(host.get(agent, "/metrics"))
+                .containsPattern("quorumwatch_service_seconds_total\\{state=\"not-serving\"[^}]*} [1-9]"));
         assertThat(host.get(agent, "/api/v1/clusters/kv/safe-to-restart?member=m1"))
                 .contains("canary");
         await(() -> assertThat(agent.openIncidents())

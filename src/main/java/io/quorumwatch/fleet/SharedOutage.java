@@ -18,7 +18,7 @@ final class SharedOutage {
     static Incident continuing(@Nullable SharedIncident current, Incident content, Instant now) {
         Outage shared = current == null ? null : Outage.of(current.incident());
         Outage reported = openIn(content);
-        if (reported == null) {
+        if (reported == null || isEchoOf(shared, reported, content)) {
             boolean sameIncident = current != null && current.open();
             return content.withOutage(sameIncident && shared != null ? shared.ended(now) : content.outage());
         }
@@ -29,6 +29,14 @@ final class SharedOutage {
     static @Nullable Outage openIn(Incident incident) {
         Outage outage = Outage.of(incident);
         return outage != null && outage.open() ? outage : null;
+    }
+
+    /** Whether a late agent still waits for the recovery from an outage that the fleet has ended. */
+    private static boolean isEchoOf(@Nullable Outage shared, Outage reported, Incident content) {
+        return shared != null
+                && shared.endedWithin(Duration.ZERO, reported.alertStart())
+                && content.conditions().stream()
+                        .anyMatch(each -> each.condition().equals(Outage.CONDITION) && each.recovering());
     }
 
     private static Outage merge(Outage shared, Outage reported) {

@@ -7,12 +7,16 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.incident.diagnosis.PlannedWork;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.Serving;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +36,7 @@ final class ConditionState {
     /** Since when a recovering condition has been observed again. */
     private @Nullable Instant returnedAt;
 
+    private Instant coveredAt = Instant.MIN;
     private Instant inactiveSince = Instant.MIN;
 
     private Severity severity;
@@ -98,12 +103,18 @@ final class ConditionState {
      * Updates whether it is recovering. A verdict that becomes unknown has not returned.
      *
      * @param confirmation how long a return must last to end the recovery
+     * @param disproven whether other evidence shows the recovery, although the verdict cannot
      */
-    void trackRecovery(Verdict verdict, Duration confirmation, Instant now) {
-        boolean wasRecovering = firing && (recovering || !active);
+    void trackRecovery(Verdict verdict, Duration confirmation, boolean disproven, Instant now) {
+        boolean wasRecovering = isRecovering();
         returnedAt = Instants.since(returnedAt, wasRecovering && verdict.firing() && !verdict.recovering(), now);
         recovering = verdict.recovering()
+                || disproven
                 || (wasRecovering && (returnedAt == null || now.isBefore(returnedAt.plus(confirmation))));
+    }
+
+    boolean isRecovering() {
+        return firing && (recovering || !active);
     }
 
     boolean isReturning() {
@@ -134,7 +145,26 @@ final class ConditionState {
     /** Updates whether a maintenance window covers it; if that is unknown, it stays as it was. */
     void classify(PlannedWork windows) {
         Truth covered = windows.includes(lastFiring);
-        planned = covered == Truth.TRUE || (covered == Truth.UNKNOWN && planned);
+        coveredAt = covered == Truth.TRUE ? windows.now() : coveredAt;
+        planned = covered == Truth.TRUE
+                || (planned
+                        && (covered == Truth.UNKNOWN
+                                || onlyRecallsTheWindow(windows.file().state(), windows.now())));
+    }
+
+    /** Whether it fires only for what happened within a window: it is recovering, or counts failures that have not recurred. */
+    private boolean onlyRecallsTheWindow(ClusterState state, Instant now) {
+        String member = lastFiring.subject();
+        if (Condition.CRASH_LOOP.isOf(lastFiring) && member != null) {
+            Serving serving = state.serving(member, now);
+            return serving.serves()
+                    && Objects.requireNonNullElse(serving.since(), now).isBefore(coveredAt);
+        }
+        if (Condition.OUTAGES_REPEATED.isOf(lastFiring)) {
+            return state.timeline().downtimes().stream()
+                    .allMatch(each -> each.from().isBefore(coveredAt));
+        }
+        return active && recovering;
     }
 
     boolean active() {
@@ -172,6 +202,6 @@ final class ConditionState {
                 firing,
                 planned ? HeldBackBy.PLANNED_WORK : heldBackBy,
                 flapping,
-                firing && (!active || recovering));
+                isRecovering());
     }
 }

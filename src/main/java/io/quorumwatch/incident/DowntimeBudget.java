@@ -7,6 +7,7 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Adds up downtimes that are each too short to page. */
@@ -24,8 +25,11 @@ final class DowntimeBudget {
      */
     static @Nullable Instant exceededSince(ClusterState state, Duration pageAfter, Instant notBefore, Instant now) {
         Instant from = Instants.later(notBefore, now.minus(WINDOW));
-        List<Period> counted = state.timeline().downtimes().stream()
-                .filter(each -> each.from().isAfter(from) && !RestartDowntime.explains(each, state))
+        List<Period> recent = state.timeline().downtimes().stream()
+                .filter(each -> each.from().isAfter(from))
+                .toList();
+        List<Period> counted = recent.stream()
+                .filter(each -> !isOfRollingRestart(each, recent, state))
                 .toList();
         if (counted.size() < 2 || !isCurrent(counted.get(counted.size() - 1), state, now)) {
             return null;
@@ -35,6 +39,15 @@ final class DowntimeBudget {
         return lost.compareTo(BUDGET) >= 0 && lost.compareTo(toleratedAtOnce) >= 0
                 ? counted.get(0).from()
                 : null;
+    }
+
+    /** A rolling restart takes each member down once. */
+    private static boolean isOfRollingRestart(Period downtime, List<Period> all, ClusterState state) {
+        return RestartDowntime.explains(downtime, state)
+                && all.stream()
+                                .filter(each -> Objects.equals(each.lostMember(), downtime.lostMember()))
+                                .count()
+                        == 1;
     }
 
     /** Whether the cluster is down, or just was. The failover of a leader that hangs shows only when it is complete. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.Audience;
+import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Outage;
@@ -12,6 +13,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.incident.diagnosis.PlannedWork;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,7 +101,7 @@ final class IncidentConditions {
 
             ConditionState state =
                     states.computeIfAbsent(verdict.topic(), topic -> new ConditionState(verdict, returned, now));
-            state.trackRecovery(verdict, confirmation, now);
+            state.trackRecovery(verdict, confirmation, ready && isDisprovenByService(verdict), now);
             state.fire(verdict, returned, flapPeriod, now);
             active.add(verdict.topic());
             highest = Collections.max(List.of(highest, verdict.severity()));
@@ -128,6 +130,14 @@ final class IncidentConditions {
             history.confirm(now);
         }
         evict();
+    }
+
+    /** A lagging agent may never get to clear the lost links and quorum of an outage. The return of service shows their recovery. */
+    private boolean isDisprovenByService(Verdict verdict) {
+        return outage != null
+                && !verdict.firing()
+                && verdict.severity().pages()
+                && (verdict.concern() == Concern.BOND || HealthPolicy.explainsService(verdict.condition()));
     }
 
     private boolean isUnproven(Topic topic, boolean othersFire, Instant now) {
@@ -170,6 +180,16 @@ final class IncidentConditions {
                     .thenComparing(ConditionState::since);
             states.remove(Collections.min(states.values(), order).topic());
         }
+    }
+
+    /** Whether the verdict pages again within its recovery period. */
+    boolean isReturningPage(Verdict verdict) {
+        ConditionState known = states.get(verdict.topic());
+        return known != null
+                && known.isRecovering()
+                && verdict.firing()
+                && !verdict.recovering()
+                && verdict.severity().pages();
     }
 
     /** Returns the verdict; if it has become unknown, as it was while it fired. */

@@ -123,7 +123,7 @@ public final class IncidentLifecycle {
     }
 
     /** Makes a return of this resolved incident's conditions count as flapping, although another evaluation resolved it. */
-    void restoreRecovery(Incident resolved) {
+    public void restoreRecovery(Incident resolved) {
         conditions.restore(resolved, resolved.at());
         outage.restore(resolved);
     }
@@ -274,7 +274,13 @@ public final class IncidentLifecycle {
         if (delay.explainsReadiness()) {
             outage.postpone();
         }
-        outage.evaluate(file.state(), readiness, firing, expectsOutage(now), now);
+        outage.evaluate(
+                file.state(),
+                readiness,
+                firing,
+                firing.stream().anyMatch(conditions::isReturningPage),
+                expectsOutage(now),
+                now);
         IncidentCondition notReady = outage.condition(now);
         List<Verdict> active = Stream.concat(
                         firing.stream(),
@@ -426,7 +432,7 @@ public final class IncidentLifecycle {
                 outage.since(before.openedAt()));
         open = null;
         conditions.reset();
-        timer = new IncidentTimer();
+        timer = IncidentTimer.after(now);
         causeTracker = new CauseTracker(file, barrier);
         return summarized(last.resolvedAs(resolution, now));
     }

@@ -28,7 +28,10 @@ final class IncidentTimer {
     private Durations restored = Durations.ZERO;
 
     private boolean restoredInOutage;
-    private @Nullable Instant restoredAt;
+
+    /** The time before this belongs to an earlier incident or agent. */
+    private Instant notBefore = Instant.MIN;
+
     private @Nullable Instant startedAt;
 
     /** The totals of the timeline before the incident, and now. */
@@ -46,6 +49,13 @@ final class IncidentTimer {
 
     private Instant updatedAt = Instant.MIN;
 
+    /** A timer for the incident after one that resolved at this time. */
+    static IncidentTimer after(Instant resolvedAt) {
+        IncidentTimer timer = new IncidentTimer();
+        timer.notBefore = resolvedAt;
+        return timer;
+    }
+
     /** Continues an incident that an earlier agent watched until the given time. */
     void restore(Incident incident, Instant watchedUntil, Instant now) {
         Durations stored = Objects.requireNonNullElse(
@@ -59,7 +69,7 @@ final class IncidentTimer {
                 stored.unseenMs() + millis(watchedUntil, now),
                 stored.outages());
         startedAt = incident.openedAt();
-        restoredAt = now;
+        notBefore = now;
         countedUntil = now;
     }
 
@@ -84,8 +94,7 @@ final class IncidentTimer {
                 .map(verdict -> Instants.later(watchedSince, verdict.since()))
                 .min(Comparator.naturalOrder());
         startedAt = Instants.earlier(since.orElse(now), startedAt(now));
-        Totals earlier =
-                timeline.totalsUntil(restoredAt != null ? restoredAt : onset(periods, startedAt.minus(LEAD_TIME)));
+        Totals earlier = timeline.totalsUntil(Instants.later(notBefore, onset(periods, startedAt.minus(LEAD_TIME))));
         before = before == null ? earlier : before.min(earlier);
         latest = timeline.totals();
         updatedAt = now;

@@ -5,7 +5,6 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
@@ -20,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +40,6 @@ final class OutageTracker {
     /** Whether the outage is a relapse or intermittent, and so ends only when the cluster has been stable. */
     private boolean damped;
 
-    /** The pages that were in their recovery period when the latest outage ended. */
-    private Set<Topic> recoveringPages = Set.of();
-
     private boolean planned;
     private @Nullable Instant watchedSince;
     private @Nullable Instant servingSince;
@@ -66,6 +60,7 @@ final class OutageTracker {
             if (condition.firing() && condition.condition().equals(CONDITION.key())) {
                 firing = condition.severity();
                 damped = condition.flapping();
+                planned = !condition.unplanned();
             }
         }
     }
@@ -90,9 +85,16 @@ final class OutageTracker {
      * Evaluates the cluster.
      *
      * @param others its firing verdicts
+     * @param pageReturned whether one of them is a page that was in its recovery period
      * @param expected whether a maintenance window expects an outage
      */
-    void evaluate(ClusterState state, Readiness readiness, List<Verdict> others, boolean expected, Instant now) {
+    void evaluate(
+            ClusterState state,
+            Readiness readiness,
+            List<Verdict> others,
+            boolean pageReturned,
+            boolean expected,
+            Instant now) {
         WatchPlan plan = state.plan();
         Timing timing = plan.timing(CONDITION);
         if (timing == null) {
@@ -101,8 +103,9 @@ final class OutageTracker {
         }
         watchedSince = Instants.earlier(Objects.requireNonNullElse(watchedSince, now), now);
         accountedUntil = expected ? now : Instants.earlier(accountedUntil, now);
-        OutageSigns signs =
-                relapsePages(state, others, now) ? OutageSigns.PAGING : OutageSigns.of(state, readiness, others, now);
+        OutageSigns signs = pageReturned && isRelapse(state, now)
+                ? OutageSigns.PAGING
+                : OutageSigns.of(state, readiness, others, now);
         if (signs.present()) {
             servingSince = null;
             interruption = Objects.requireNonNullElseGet(interruption, () -> new Interruption(now, false));
@@ -119,19 +122,16 @@ final class OutageTracker {
         }
         pageForShortDowntimes(state, timing, now);
         if (firing != null) {
-            planned = expected;
+            // A planned outage that is over must not page when its window ends.
+            planned = expected || (planned && interruption == null);
             damped &= !planned;
         }
     }
 
-    /** Whether the cluster is down again, and a page of the latest outage has returned within its recovery period. */
-    private boolean relapsePages(ClusterState state, List<Verdict> others, Instant now) {
+    private boolean isRelapse(ClusterState state, Instant now) {
         return outage != null
                 && outage.endedWithin(state.plan().flapPeriod(), now)
-                && state.timeline().isDown()
-                && others.stream()
-                        .anyMatch(
-                                each -> each.firing() && !each.recovering() && recoveringPages.contains(each.topic()));
+                && state.timeline().isDown();
     }
 
     private void pageIfDue(
@@ -202,10 +202,7 @@ final class OutageTracker {
                 || (now.isBefore(servingSince.plus(Timing.SOON)) && anyPageBeganWith(outage.startedAt(), others))) {
             outage = outage.interrupted();
         } else {
-            recoveringPages = others.stream()
-                    .filter(each -> each.severity().pages() && each.recovering())
-                    .map(Verdict::topic)
-                    .collect(Collectors.toSet());
+
             end(now);
         }
     }

@@ -27,8 +27,12 @@ final class Outages {
 
     /** Whether an outage pages, or would without a window. */
     static boolean pages(Incident incident) {
-        IncidentCondition outage = conditionOf(incident);
-        return outage != null && outage.firing() && outage.severity().pages();
+        IncidentCondition condition = conditionOf(incident);
+        Outage outage = Outage.of(incident);
+        return outage != null
+                && outage.open()
+                && condition != null
+                && condition.severity().pages();
     }
 
     /** Whether clients cannot use the cluster, or an outage pages. */

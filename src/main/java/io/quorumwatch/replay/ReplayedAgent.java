@@ -118,6 +118,11 @@ final class ReplayedAgent {
         cluster.incidents.restore(memory, at);
     }
 
+    /** Remembers the latest incident that an earlier agent resolved. */
+    void resume(Incident resolved) {
+        cluster(resolved.watched()).incidents.restoreRecovery(resolved);
+    }
+
     /** Applies plans that differ only in their members. */
     void change(List<WatchPlan> plans) {
         aggregation.watch(plans, now);

@@ -122,12 +122,12 @@ public final class ServiceTimeline {
                 .toList();
     }
 
-    /** The first downtime of each recent outage, extended to the end of its last. */
+    /** Each recent loss of service, from its first downtime to the end of its last. A cluster's first boot is none. */
     public List<Period> outages() {
         List<Period> outages = new ArrayList<>();
-        boolean served = true;
+        boolean served = false;
         for (Period period : periods()) {
-            if (period.countedAs() == Kind.DOWN) {
+            if (period.countedAs() == Kind.DOWN && (served || !outages.isEmpty())) {
                 outages.add(served ? period : outages.remove(outages.size() - 1).joining(period));
                 served = false;
             }

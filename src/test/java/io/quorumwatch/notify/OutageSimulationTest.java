@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.OutageSimulation.Disturbance;
 import io.quorumwatch.replay.EtcdModel;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
@@ -23,11 +25,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The promises about outages, from the members' responses to the person on call. {@code -Dquorumwatch.seeds=N} runs more histories. */
 @Tag("simulation")
+@Execution(ExecutionMode.CONCURRENT)
 class OutageSimulationTest {
 
     /** The election allowance, the pending period and Alertmanager's {@code group_wait}. */
@@ -98,6 +103,36 @@ class OutageSimulationTest {
             // The first two pauses are unseen time.
             assertThat(stated.downMs()).isCloseTo(200_000, within(15_000L));
         });
+    }
+
+    @Test
+    void leadersThatCrashInTurnAreNoRollingRestart() {
+        simulation = new OutageSimulation(new Random(1), 1, 1, Disturbance.NONE);
+
+        for (int crash = 0; crash < 16; crash++) {
+            simulation.phase("the leader stops", simulation.etcd::stopLeader, 2);
+            up(8);
+        }
+
+        assertThat(simulation.wakeUps(Instant.MIN)).containsOnly(1L);
+    }
+
+    @Test
+    void outagesThatEndWithinTheirWindowSendNothingAfterIt() {
+        simulation = new OutageSimulation(new Random(1), 1, 1, Disturbance.NONE);
+        Instant now = simulation.world.time.wall();
+        Maintenance window = new Maintenance(Set.of("kv"), Set.of(), now, now.plusSeconds(110), true, null);
+        simulation.evaluations().forEach(each -> each.useWindow(window));
+
+        for (int restart = 0; restart < 3; restart++) {
+            simulation.phase("all stop", () -> List.of(0, 1, 2).forEach(simulation.etcd::stop), 20);
+            up(12);
+        }
+        up(120);
+        assertThat(simulation.world.receivers)
+                .allSatisfy(receiver -> assertThat(receiver.messages).isEmpty());
+
+        assertThat(simulation.wakeUps(down(pagesWithin()))).containsOnly(1L);
     }
 
     private void rollingRestart() {

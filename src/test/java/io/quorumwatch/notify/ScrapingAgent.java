@@ -51,6 +51,7 @@ final class ScrapingAgent implements LocalMonitor {
     private @Nullable ManualCoordinator fleet;
     private PauseDetector pauses;
     private @Nullable Incident open;
+    private @Nullable Incident resolved;
     private List<Verdict> persisted = List.of();
     private @Nullable ClusterMemory replicated;
     private Instant stoppedAt;
@@ -108,6 +109,7 @@ final class ScrapingAgent implements LocalMonitor {
 
     void wipeDisk() {
         open = null;
+        resolved = null;
         persisted = List.of();
         notifier.wipe();
     }
@@ -134,7 +136,7 @@ final class ScrapingAgent implements LocalMonitor {
     }
 
     private void evaluate(ClusterMemory seed) {
-        evaluation = new ModelEvaluation(plan, seed, network == null ? this::publish : local -> {}, now());
+        evaluation = new ModelEvaluation(plan, seed, resolved, network == null ? this::publish : local -> {}, now());
     }
 
     private void tick() {
@@ -210,6 +212,7 @@ final class ScrapingAgent implements LocalMonitor {
     @Override
     public void publish(Incident incident) {
         open = incident.resolved() ? null : incident;
+        resolved = incident.resolved() ? incident : resolved;
         notifier.dispatcher().update(incident);
     }
 

@@ -29,6 +29,10 @@ public final class EtcdModel {
         stopped.add(member);
     }
 
+    public void stopLeader() {
+        stop(leader);
+    }
+
     /** Drops all traffic between the members. */
     public void partition() {
         partitioned = true;

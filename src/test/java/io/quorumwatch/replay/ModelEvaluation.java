@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.Profiles;
@@ -26,7 +27,8 @@ public final class ModelEvaluation {
     private @Nullable Incident latest;
 
     /** Starts from the state of an earlier evaluation, and passes each change of the incident to the consumer. */
-    public ModelEvaluation(WatchPlan plan, ClusterMemory seed, Consumer<Incident> changes, Instant now) {
+    public ModelEvaluation(
+            WatchPlan plan, ClusterMemory seed, @Nullable Incident resolved, Consumer<Incident> changes, Instant now) {
         ClusterConfig config = plan.cluster();
         cluster = new ReplayedCluster(
                 config, PROFILES.readerFor(config), PROFILES.logReaderFor(config), same -> plan, family -> true);
@@ -37,6 +39,7 @@ public final class ModelEvaluation {
             }
         };
         agent = new ReplayedAgent(List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null), now);
+        Optional.ofNullable(resolved).ifPresent(agent::resume);
         cluster.resume(seed);
         agent.resume(seed, now);
         Optional.ofNullable(memory(now).open()).ifPresent(open -> messages.accept(open.in(IncidentState.CHANGED)));
@@ -60,6 +63,10 @@ public final class ModelEvaluation {
     public void scrape(EtcdModel etcd, int member, Instant now) {
         agent.advanceTo(now);
         agent.accept(cluster.read(etcd.scrape(member, now)));
+    }
+
+    public void useWindow(Maintenance window) {
+        agent.useWindows(List.of(window));
     }
 
     public void resumeAfter(AgentDoubt pause) {

@@ -63,7 +63,7 @@ class SuccessiveFaultsTest {
             watch.watchFor(Duration.ofSeconds(1));
         }
         Incident over = Objects.requireNonNull(watch.latest().get(lasting.id()));
-        assertThat(over.resolved()).isTrue();
+        assertThat(over.resolved()).as("%s", over.conditions()).isTrue();
         assertThat(over.firstCause().cause()).as("%s", over.causes()).isEqualTo(cause);
     }
 
