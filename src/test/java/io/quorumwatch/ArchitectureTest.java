@@ -156,7 +156,8 @@ class ArchitectureTest {
     /** The API packages also hold internals, so each new public type must be classified on purpose. */
     @Test
     void noTypeJoinsTheApiByAccident() throws IOException {
-        Set<String> supported = Set.of("AgentOptions", "ClientCheck", "Durations", "IncidentFact", "Outage");
+        Set<String> supported =
+                Set.of("AgentOptions", "ClientCheck", "Durations", "FirstStep", "IncidentFact", "Outage");
         Set<String> internal = Set.of(
                 "AlertLabels",
                 "AllowedHosts",

@@ -76,7 +76,7 @@ class BackupOverdueVertxTest {
 
         host.awaitMessage(
                 "Firing (page)",
-                "kv is serving, but its latest backup is missing, too small or older than 5s.",
+                "kv is serving, but its latest backup is missing, too small or older than 5s",
                 "Check the backup job of kv (no file matches ");
         assertThat(host.messages()).noneMatch(message -> message.contains("restart"));
         assertThat(host.post(agent, ROUTE, TOKEN, "").statusCode()).isEqualTo(404);
@@ -130,7 +130,7 @@ class BackupOverdueVertxTest {
             peer.register("kv", options, cluster -> Future.succeededFuture(true));
 
             awaitComponent(called, "agent/fleet", AFFECTED, "config-differs");
-            host.awaitMessage("kv is serving, but an upload failed.", "Upload it.");
+            host.awaitMessage("kv is serving, but an upload failed", "Upload it.");
             await(() -> assertThat(called.openIncidents())
                     .anyMatch(incident -> incident.firstCause().cause().equals("upload-failed")));
 

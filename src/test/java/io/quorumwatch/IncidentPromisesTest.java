@@ -3,6 +3,7 @@ package io.quorumwatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.BusMessage;
+import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
@@ -235,6 +236,12 @@ class IncidentPromisesTest {
                             .as(incident.id())
                             .contains(RestartCaveats.PREFIX)
                             .containsIgnoringCase("first");
+                    FirstStep first = cause.firstStep();
+                    assertThat(first).as(cause.next()).isNotNull();
+                    assertThat(first.restarts()).as(first.text()).isFalse();
+                    assertThat(RestartWording.stops(RestartCaveats.removeFrom(" " + first.text()), member))
+                            .as(first.text())
+                            .isFalse();
                 }
             }
         }
@@ -253,6 +260,17 @@ class IncidentPromisesTest {
         if (pageEnded || incident.resolved()) {
             assertThat(notReadySince).as("%s", incident).doesNotContainKey(incident.watched());
         }
+    }
+
+    @Test
+    void aSteadyBadPeerCertificateRarelyChangesItsIncident() {
+        List<Incident> changes =
+                Replayed.of("findings/etcd/peer-certificate-expiry").incidents();
+
+        assertThat(changes)
+                .filteredOn(each ->
+                        each.conditions().stream().allMatch(condition -> condition.firing() && !condition.recovering()))
+                .hasSizeBetween(1, 6);
     }
 
     @Test

@@ -100,7 +100,7 @@ class RegisteredWatchersVertxTest {
         });
         var unused = vertx.deployVerticle(agent).await();
 
-        host.awaitMessage("kv is serving, but its snapshot was not uploaded.", "Upload kv.db from m1.");
+        host.awaitMessage("kv is serving, but its snapshot was not uploaded", "Upload kv.db from m1.");
         assertThat(awaitComponent(agent, "kv/uploads", AFFECTED, "upload-failed")
                         .details())
                 .containsEntry("file", "kv.db");

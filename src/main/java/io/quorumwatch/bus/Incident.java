@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param durations how long the cluster was affected until {@code at}; null for the agent's own incidents, and from an older agent
  * @param facts what differs from a healthy cluster, then what has changed since just before the incident; only the latter once it is
  *     resolved. Empty for the agent's own incidents, and from an older agent
- * @param summary the text of its notifications. Null for the agent's own incidents, from an older agent, and in a copy with other content
+ * @param summary the text that states it. Null for the agent's own incidents, from an older agent, and in a copy with other content
  * @param outage its present or latest outage; null if it has had none, and from an older agent
  */
 public record Incident(

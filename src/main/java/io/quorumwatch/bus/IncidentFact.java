@@ -2,6 +2,8 @@ package io.quorumwatch.bus;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,10 +75,20 @@ public record IncidentFact(
         return new IncidentFact(kind, members, List.of(), null, null);
     }
 
-    /** Returns the facts without times and error texts, which vary between evaluations and agents that see the same. */
+    /**
+     * Returns the facts without times and error texts, which vary between evaluations and agents that see the same. So does whether a
+     * scrape times out or fails otherwise.
+     */
     public static List<IncidentFact> essentials(List<IncidentFact> facts) {
-        return facts.stream()
-                .map(fact -> new IncidentFact(fact.kind, fact.members, fact.peers, null, null))
-                .toList();
+        Predicate<IncidentFact> failedScrape = fact -> fact.kind == Kind.SILENT || fact.kind == Kind.SCRAPE_FAILING;
+        Stream<IncidentFact> failing = facts.stream()
+                .filter(failedScrape)
+                .flatMap(fact -> fact.members.stream())
+                .sorted()
+                .map(member -> of(Kind.SCRAPE_FAILING, List.of(member)));
+        Stream<IncidentFact> others = facts.stream()
+                .filter(failedScrape.negate())
+                .map(fact -> new IncidentFact(fact.kind, fact.members, fact.peers, null, null));
+        return Stream.concat(failing, others).toList();
     }
 }

@@ -119,6 +119,9 @@ final class JsonMapping {
         @JsonProperty("for")
         List<String> supporting();
 
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        FirstStep firstStep();
+
         /** Missing in messages from older agents. */
         @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean recovered();

@@ -11,7 +11,7 @@ public final class Prose {
 
     /** Any other first word may be a name, and keeps its capital. */
     private static final Pattern OPENING =
-            Pattern.compile("^(An?|The|There|All|No|One|Two|Many|Several|Clients|Members|Nodes|Writes) ");
+            Pattern.compile("^(An?|The|There|All|No|One|Two|Many|Several|Some|Clients|Members|Nodes|Writes) ");
 
     private Prose() {}
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param restarts the members that the next step declares to restart, sorted; it may leave the choice among them to the reader
  * @param proven whether the evidence proves it. Otherwise it is a guess, and its next step only says what to check. False for
  *     {@link #UNKNOWN}, and from an older agent
+ * @param firstStep what a message shows instead of {@code next}; null if it shows all of that, and from an older agent
  */
 public record RankedCause(
         String cause,
@@ -36,7 +37,8 @@ public record RankedCause(
         boolean disruptive,
         boolean alternative,
         List<String> restarts,
-        boolean proven) {
+        boolean proven,
+        @Nullable FirstStep firstStep) {
 
     /** The key of the honest answer. */
     public static final String UNKNOWN = "unknown";
@@ -48,6 +50,40 @@ public record RankedCause(
         unknown = List.copyOf(unknown);
         explains = List.copyOf(explains);
         restarts = List.copyOf(restarts);
+    }
+
+    /** A cause whose messages show its whole step. */
+    public RankedCause(
+            String cause,
+            Likelihood likelihood,
+            List<String> subjects,
+            List<String> supporting,
+            List<String> against,
+            List<String> unknown,
+            String next,
+            List<String> explains,
+            boolean recovered,
+            @Nullable String headline,
+            boolean disruptive,
+            boolean alternative,
+            List<String> restarts,
+            boolean proven) {
+        this(
+                cause,
+                likelihood,
+                subjects,
+                supporting,
+                against,
+                unknown,
+                next,
+                explains,
+                recovered,
+                headline,
+                disruptive,
+                alternative,
+                restarts,
+                proven,
+                null);
     }
 
     /** A cause that is not proven. */
@@ -142,7 +178,8 @@ public record RankedCause(
                 disruptive,
                 alternative,
                 restarts,
-                true);
+                true,
+                firstStep);
     }
 
     /** Returns this cause with another step, which restarts nothing. */
@@ -164,7 +201,7 @@ public record RankedCause(
                 proven);
     }
 
-    /** Returns this cause with a sentence added to its step. */
+    /** Returns this cause with a caveat added to its step. The caveat replaces a first step that orders a restart. */
     public RankedCause withNote(String note) {
         return new RankedCause(
                 cause,
@@ -180,6 +217,9 @@ public record RankedCause(
                 disruptive,
                 alternative,
                 restarts,
-                proven);
+                proven,
+                firstStep != null && firstStep.restarts()
+                        ? FirstStep.of(note + " Read the full procedure before any restart.")
+                        : firstStep);
     }
 }

@@ -60,8 +60,23 @@ final class IncidentFacts {
      */
     List<IncidentFact> select(
             @Nullable Impact impact, boolean agentOverloaded, Instant firstSymptomAt, List<IncidentFact> earlier) {
-        return Stream.concat(present(impact, agentOverloaded).stream(), changes(firstSymptomAt, earlier).stream())
+        return Stream.concat(
+                        present(impact, agentOverloaded).stream().map(fact -> continued(fact, earlier)),
+                        changes(firstSymptomAt, earlier).stream())
                 .toList();
+    }
+
+    /** A failure keeps its start when the agent restarts, and when another witness changes what the agent concludes from it. */
+    private static IncidentFact continued(IncidentFact fact, List<IncidentFact> earlier) {
+        Instant since = fact.since();
+        if (since == null || (fact.kind() != Kind.REFUSING && fact.kind() != Kind.SILENT)) {
+            return fact;
+        }
+        return earlier.stream()
+                .filter(known -> known.kind() == fact.kind() && known.members().equals(fact.members()))
+                .filter(known -> known.since() != null && known.since().isBefore(since))
+                .findFirst()
+                .orElse(fact);
     }
 
     private List<IncidentFact> present(@Nullable Impact impact, boolean agentOverloaded) {

@@ -3,15 +3,19 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.Message;
+import io.quorumwatch.incident.summary.MessageComposer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -67,11 +71,46 @@ final class AlertText {
 
     static SortedMap<String, String> annotations(Alert alert, ClusterContext context) {
         Incident content = alert.content();
-        return context.conditions()
+        SortedMap<String, String> annotations = context.conditions()
                 .summarize(
                         content,
                         summary -> annotations(alert, context, summary),
                         () -> new TreeMap<>(Map.of("summary", minimalSummary(content), "incident", content.id())));
+        Message message = message(alert, context);
+        annotations.put("title", message.title());
+        annotations.put("facts", message.factText());
+        annotations.put("step", message.step());
+        annotations.put("details", message.details());
+        annotations.values().removeIf(String::isEmpty);
+        return annotations;
+    }
+
+    /** Returns what a person reads. An update leaves out what its reader already has. */
+    static Message message(Alert alert, ClusterContext context) {
+        Incident content = alert.content();
+        return context.conditions()
+                .summarize(
+                        content,
+                        summary -> message(summary, status(alert, context), context.previous()),
+                        () -> new Message(
+                                content.watched()
+                                        + (content.resolved() ? ": this alert has ended" : " has an incident"),
+                                List.of(minimalSummary(content)),
+                                "",
+                                ""));
+    }
+
+    private static Message message(IncidentSummary summary, String note, @Nullable Incident previous) {
+        MessageComposer composer = new MessageComposer(summary);
+        return previous == null
+                ? composer.compose(note)
+                : composer.composeUpdate(note, previous, !thread(previous).equals(thread(summary.incident())));
+    }
+
+    /** Identifies the messages that belong together. Each outage, and each escalation of one, starts a new thread. */
+    static String thread(Incident incident) {
+        Outage outage = incident.outage();
+        return incident.id() + (outage == null ? "" : " " + outage.alertStart());
     }
 
     static String summary(Incident incident, ClusterContext context) {
@@ -114,7 +153,6 @@ final class AlertText {
         annotations.put("next", summary.nextSteps());
         annotations.put("incident", content.id());
         annotations.put("status", status(alert, context));
-        annotations.values().removeIf(String::isEmpty);
         return annotations;
     }
 
@@ -123,7 +161,7 @@ final class AlertText {
         Incident content = alert.content();
         if (!content.resolved()) {
             if (content.flapping()) {
-                return "This fault keeps returning. The alert stays open until it has been stable.";
+                return "This fault keeps returning.";
             }
             return context.absences().repeaters().isEmpty()
                     ? ""
@@ -141,7 +179,7 @@ final class AlertText {
         return content.resolution() == null ? "The incident is still open with other conditions." : "";
     }
 
-    private static @Nullable IncidentCondition first(Alert alert) {
+    static @Nullable IncidentCondition first(Alert alert) {
         return alert.content().conditions().stream().findFirst().orElse(null);
     }
 

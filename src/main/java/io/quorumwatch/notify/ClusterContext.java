@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param shared the agent's current labels
  * @param baseUrl the agent's external URL, if it has one
  * @param runbookUrl the page with this cluster's runbook, if there is one
+ * @param previous the content of the message that this one updates, if the receiver is known to have it
  */
 record ClusterContext(
         String alias,
@@ -29,7 +30,8 @@ record ClusterContext(
         AlertLabels shared,
         @Nullable String baseUrl,
         @Nullable String runbookUrl,
-        RecentAbsences.Notable absences) {
+        RecentAbsences.Notable absences,
+        @Nullable Incident previous) {
 
     static final String INCIDENT_URL = "incident_url";
     static final String RUNBOOK_URL = "runbook_url";
@@ -46,24 +48,36 @@ record ClusterContext(
                 AlertLabels.NONE,
                 baseUrl,
                 runbook == null ? served : runbook.toString(),
-                RecentAbsences.Notable.NONE);
+                RecentAbsences.Notable.NONE,
+                null);
     }
 
     ClusterContext withLabels(Map<String, String> changed) {
-        return new ClusterContext(alias, conditions, changed, shared, baseUrl, runbookUrl, absences);
+        return new ClusterContext(alias, conditions, changed, shared, baseUrl, runbookUrl, absences, previous);
     }
 
     ClusterContext guardedBy(ErrorBarrier barrier) {
         return new ClusterContext(
-                alias, new ConditionLookup(conditions.plan(), barrier), labels, shared, baseUrl, runbookUrl, absences);
+                alias,
+                new ConditionLookup(conditions.plan(), barrier),
+                labels,
+                shared,
+                baseUrl,
+                runbookUrl,
+                absences,
+                previous);
     }
 
     ClusterContext withShared(AlertLabels changed) {
-        return new ClusterContext(alias, conditions, labels, changed, baseUrl, runbookUrl, absences);
+        return new ClusterContext(alias, conditions, labels, changed, baseUrl, runbookUrl, absences, previous);
     }
 
     ClusterContext withAbsences(RecentAbsences.Notable changed) {
-        return new ClusterContext(alias, conditions, labels, shared, baseUrl, runbookUrl, changed);
+        return new ClusterContext(alias, conditions, labels, shared, baseUrl, runbookUrl, changed, previous);
+    }
+
+    ClusterContext updating(@Nullable Incident sent) {
+        return new ClusterContext(alias, conditions, labels, shared, baseUrl, runbookUrl, absences, sent);
     }
 
     Map<String, String> allLabels() {

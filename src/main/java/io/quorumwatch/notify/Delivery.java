@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.Incident;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,10 @@ final class Delivery {
 
     /** Whether the pending revision only repeats an open page. */
     boolean reminds;
+
+    /** The content of the receiver's latest message; null unless this agent sent it and has tried no other since. */
+    @Nullable
+    Incident sentContent;
 
     /** When this agent last sent it. */
     @Nullable

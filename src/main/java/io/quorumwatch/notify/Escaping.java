@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Keeps text that may come from a member from becoming markup, a mention or a link. */
@@ -23,12 +24,30 @@ final class Escaping {
 
     private static final Pattern BACKTICKS = Pattern.compile("``+");
 
+    /** A name, address or path. None of its characters can end a code span. */
+    private static final Pattern NAME = Pattern.compile("(?<![\\p{L}\\p{N}_./:-])[\\p{L}\\p{N}_./:-]*[\\p{L}\\p{N}]");
+
     private Escaping() {}
 
     /** For any field of any service. The services share no escape character, so this substitutes lookalikes, which would break a command. */
     static String inert(String text) {
         return ACTIVE.matcher(text)
                 .replaceAll(found -> String.valueOf(LOOKALIKES.charAt(SPECIAL.indexOf(found.group()))));
+    }
+
+    /** Like {@link #inert}, but a name that would change goes between the marks of a code span, so that it can be pasted. */
+    static String withCodeSpans(String text, String open, String close) {
+        StringBuilder result = new StringBuilder();
+        Matcher name = NAME.matcher(text);
+        int end = 0;
+        while (name.find()) {
+            if (ACTIVE.matcher(name.group()).find()) {
+                result.append(inert(text.substring(end, name.start())));
+                result.append(open).append(name.group()).append(close);
+                end = name.end();
+            }
+        }
+        return result.append(inert(text.substring(end))).toString();
     }
 
     /** For an HTML element, or an attribute in double quotes. */

@@ -3,41 +3,32 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.Integration.Occasion;
 import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * The parts of a message that people read, before escaping. A part that does not apply is empty.
+ * A message with its status and links, before escaping. A part that does not apply is empty.
  *
  * @param status such as "Firing (page)"
- * @param note what the status would leave out
  * @param footer the incident's id, audience, cause and labels
  */
-record MessageText(
-        String status,
-        String summary,
-        String note,
-        String next,
-        String symptoms,
-        String evidence,
-        String footer,
-        String incidentUrl,
-        String runbookUrl) {
+record MessageText(String status, Message message, String footer, String incidentUrl, String runbookUrl) {
 
     static MessageText of(Alert alert, Occasion occasion, ClusterContext context) {
-        Map<String, String> text = AlertText.annotations(alert, context);
-        Map<String, String> firing = alert.resolved() ? Map.of() : text;
+        Map<String, String> links = context.links(alert.content(), AlertText.first(alert));
         return new MessageText(
                 occasion.title(alert),
-                text.getOrDefault("summary", alert.cluster()),
-                text.getOrDefault("status", ""),
-                firing.getOrDefault("next", ""),
-                firing.getOrDefault("symptoms", ""),
-                firing.getOrDefault("evidence", ""),
+                AlertText.message(alert, context),
                 footer(alert),
-                text.getOrDefault(ClusterContext.INCIDENT_URL, ""),
-                text.getOrDefault(ClusterContext.RUNBOOK_URL, ""));
+                links.getOrDefault(ClusterContext.INCIDENT_URL, ""),
+                links.getOrDefault(ClusterContext.RUNBOOK_URL, ""));
+    }
+
+    /** The status and the title. */
+    String headline() {
+        return status + ": " + message.title();
     }
 
     private static String footer(Alert alert) {

@@ -41,8 +41,9 @@ record News(Set<String> current, Set<String> latest, List<String> earlier) {
 
     /** Within a maintenance window, only the severity and the withdrawal of a step can be news. */
     News silenced() {
-        Predicate<String> followed = key ->
-                Statement.kindOf(key) == Statement.SEVERITY || Statement.kindOf(key) == Statement.DISRUPTIVE_STEP;
+        Predicate<String> followed = key -> Statement.kindOf(key) == Statement.SEVERITY
+                || Statement.kindOf(key) == Statement.DISRUPTIVE_STEP
+                || Statement.kindOf(key) == Statement.ADVICE;
         return with(
                 Stream.concat(current.stream().filter(followed), latest.stream().filter(followed.negate()))
                         .collect(Collectors.toSet()));
@@ -66,6 +67,11 @@ record News(Set<String> current, Set<String> latest, List<String> earlier) {
         return Stream.concat(current.stream(), latest.stream())
                 .filter(key -> current.contains(key) != latest.contains(key))
                 .toList();
+    }
+
+    /** Whether the latest message made a statement of this kind that still holds. */
+    boolean stillSays(Statement kind) {
+        return latest.stream().anyMatch(key -> Statement.kindOf(key) == kind && current.contains(key));
     }
 
     boolean lastSaid(Statement kind) {

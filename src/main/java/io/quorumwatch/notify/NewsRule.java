@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
@@ -22,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * Changes that belong together then share a message, and a change that reverts in time needs none. Pure.
  *
  * @param everyChange whether the receiver gets every change at once, because it groups and delays them by itself
+ * @param forPeople whether the receiver shows only the short message
  * @param absenceGrace how long a member may be merely absent before that is news; zero if routine work is news like anything else
  */
-record NewsRule(boolean everyChange, Duration absenceGrace) {
+record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
 
     /** Bad news waits this long for what comes with it. A page does not, and neither do the first outage and cause of one. */
     static final Duration GATHERING = Duration.ofSeconds(10);
@@ -56,10 +58,16 @@ record NewsRule(boolean everyChange, Duration absenceGrace) {
                     .sent();
         }
         Set<String> keys = new HashSet<>(Statement.madeBy(content, incident, context.conditions()));
+        if (forPeople) {
+            keys.addAll(context.conditions().summarize(content, Statement::advisedBy, Set::<String>of));
+        }
         if (!absenceGrace.isZero()) {
             keys.addAll(new RoutineWork(content, incident, context.absences()).statements(keys));
         }
-        News news = silenced ? known.with(keys).silenced() : known.with(keys);
+        // An agent that is short of CPU loses sight of an outage again and again, which says nothing about the cluster.
+        boolean blinded = known.lastSaid(Statement.OUTAGE)
+                && content.facts().stream().anyMatch(fact -> fact.kind() == IncidentFact.Kind.AGENT_OVERLOADED);
+        News news = silenced || blinded ? known.with(keys).silenced() : known.with(keys);
         boolean changed = known.current().contains(CHANGED) || (previous != null && mustResend(previous, next));
         return changed ? news.adding(CHANGED) : news;
     }
@@ -93,13 +101,14 @@ record NewsRule(boolean everyChange, Duration absenceGrace) {
     Map<String, Duration> waits(Alert alert) {
         News news = alert.news();
         Map<String, Duration> waits = new HashMap<>();
+        boolean sameAdvice = news.stillSays(Statement.ADVICE);
         for (String key : news.differences()) {
             Statement kind = Statement.kindOf(key);
-            if (kind != null) {
+            if (kind != null && !(sameAdvice && Statement.OF_DIAGNOSIS.contains(kind))) {
                 waits.compute(
                         key,
                         (same, none) ->
-                                news.current().contains(key) ? afterBeginning(kind, key, alert) : afterEnd(kind));
+                                news.current().contains(key) ? afterBeginning(kind, key, alert) : afterEnd(kind, news));
             }
         }
         return waits;
@@ -121,19 +130,21 @@ record NewsRule(boolean everyChange, Duration absenceGrace) {
                 if (!pages) {
                     yield Outages.isAboutToPage(alert.content()) ? OUTAGE_PAGE_WITHIN : GATHERING;
                 }
-                yield news.lastSaid(Statement.NOT_PROVEN) ? GATHERING : Duration.ZERO;
+                // A person who was told "may not be serving" is waiting for the answer.
+                yield news.lastSaid(forPeople ? Statement.OUTAGE : Statement.NOT_PROVEN) ? GATHERING : Duration.ZERO;
             }
             case NOT_PROVEN -> CONFIRMATION;
             case LINGERING -> absenceGrace;
             case CAUSE -> {
                 if (returns) {
-                    yield STABILITY;
+                    yield news.stillSays(Statement.OUTAGE) && !news.lastSaid(Statement.CAUSE) ? GATHERING : STABILITY;
                 }
                 yield first ? null : pages && !news.lastSaid(Statement.CAUSE) ? Duration.ZERO : GATHERING;
             }
             case MEMBER -> first ? null : returns ? STABILITY : GATHERING;
             case UNEXPLAINED -> first ? null : returns ? STABILITY : CONFIRMATION;
-            case DISRUPTIVE_STEP, ROUTINE -> null;
+            case STEP -> first ? null : pages && !returns ? CONFIRMATION : STABILITY;
+            case DISRUPTIVE_STEP, ADVICE, ROUTINE -> null;
         };
     }
 
@@ -147,12 +158,13 @@ record NewsRule(boolean everyChange, Duration absenceGrace) {
         return present ? GATHERING : GATHERING.plus(CONFIRMATION);
     }
 
-    private static @Nullable Duration afterEnd(Statement kind) {
+    private static @Nullable Duration afterEnd(Statement kind, News news) {
         return switch (kind) {
             case DISRUPTIVE_STEP -> Duration.ZERO;
-            case SEVERITY, PAGE, OUTAGE, NOT_PROVEN -> CONFIRMATION;
+            case OUTAGE -> news.stillSays(Statement.NOT_PROVEN) ? STABILITY : CONFIRMATION;
+            case SEVERITY, PAGE, NOT_PROVEN -> CONFIRMATION;
             case CAUSE, MEMBER, UNEXPLAINED -> STABILITY;
-            case CHANGED, ABSENT_AGAIN, LINGERING, ROUTINE -> null;
+            case CHANGED, ABSENT_AGAIN, LINGERING, ADVICE, STEP, ROUTINE -> null;
         };
     }
 

@@ -229,8 +229,11 @@ final class Outbox {
             Alert alert = each.alert;
             boolean opened = each.opened || receipts.open(alert.content(), alert.channel()) != null;
             each.untried = false;
-            ClusterContext context = shared.context(alert);
+
             Occasion occasion = !opened ? Occasion.FIRST : each.reminds ? Occasion.REMINDER : Occasion.UPDATE;
+            boolean continues = occasion == Occasion.UPDATE && integration.isReadByPeople();
+            ClusterContext context = shared.context(alert).updating(continues ? each.sentContent : null);
+            each.sentContent = null;
             Runnable format = () -> bodies.add(integration.render(alert, occasion, context, now));
             if (context.conditions().barrier().attempt("message formatting", format)) {
                 alerts.put(each, alert);
@@ -268,6 +271,7 @@ final class Outbox {
         delivery.opened = !sent.resolved();
         delivery.untried = false;
         delivery.mayBeOpen = false;
+        delivery.sentContent = sentHere ? sent.content() : null;
         delivery.sentNanos = sentHere ? shared.nanos() : null;
         delivery.standbySinceNanos = null;
         delivery.clearFailures();

@@ -39,7 +39,7 @@ final class PagerDutyIntegration implements Integration {
         });
         Severity severity = alert.severity();
         Map<String, Object> payload = Map.of(
-                "summary", PlainText.fit(text.getOrDefault("summary", incident.watched()), MAX_SUMMARY),
+                "summary", PlainText.fit(text.getOrDefault("title", incident.watched()), MAX_SUMMARY),
                 "source", incident.watched(),
                 "severity", severity == Severity.PAGE ? "error" : severity.word(),
                 "timestamp", String.valueOf(JsonForm.time(incident.openedAt())),

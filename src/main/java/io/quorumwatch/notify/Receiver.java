@@ -90,6 +90,9 @@ record Receiver(String id, String key, boolean sharesUrl, String source, Receive
     }
 
     NewsRule newsRule() {
-        return new NewsRule(integration().expiresAlerts() || config.allChanges(), config.absenceGrace());
+        return new NewsRule(
+                integration().expiresAlerts() || config.allChanges(),
+                integration().isReadByPeople(),
+                config.absenceGrace());
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Remembers across incidents which members were down, because members that crash in turn look like a rollout until their second round. */
 final class RecentAbsences {
@@ -19,13 +20,14 @@ final class RecentAbsences {
     static final Duration MEMORY = Duration.ofMinutes(10);
 
     /**
-     * The members of one cluster whose absence is no routine because of what came before.
+     * The members of one cluster whose absence is judged by what came before.
      *
-     * @param repeaters those that had returned from another absence less than {@link #MEMORY} before
+     * @param repeaters those that had returned from another absence less than {@link #MEMORY} before, except for the patched ones
      * @param overdue those that have outlasted a maintenance window or a reservation
+     * @param patched those with exactly two absences and no other member's between them, as for a package restart and a reboot
      */
-    record Notable(Set<String> repeaters, Set<String> overdue) {
-        static final Notable NONE = new Notable(Set.of(), Set.of());
+    record Notable(Set<String> repeaters, Set<String> overdue, Set<String> patched) {
+        static final Notable NONE = new Notable(Set.of(), Set.of(), Set.of());
     }
 
     private static final class Cluster {
@@ -34,22 +36,37 @@ final class RecentAbsences {
         Set<String> down = Set.of();
         final Set<String> repeaters = new HashSet<>();
         final Map<String, Instant> returnedAt = new HashMap<>();
+        final Set<String> patched = new HashSet<>();
+
+        /** The member that left last, if that was its first absence. */
+        @Nullable
+        String leftOnce;
+
+        void left(String member) {
+            boolean again = returnedAt.containsKey(member);
+            patched.remove(member);
+            if (again) {
+                (member.equals(leftOnce) ? patched : repeaters).add(member);
+            }
+            leftOnce = again ? null : member;
+        }
     }
 
     private final Map<String, Cluster> clusters = new HashMap<>();
 
     void update(Incident incident, Instant now) {
         Cluster cluster = clusters.computeIfAbsent(incident.watched(), name -> new Cluster());
-        Set<String> down = down(incident, IncidentCondition::unplanned);
+        Set<String> firing = down(incident, IncidentCondition::unplanned);
+        Set<String> down = down(incident, each -> each.unplanned() && !each.recovering());
         for (String member : cluster.down) {
             if (!down.contains(member)) {
                 cluster.returnedAt.put(member, now);
             }
         }
-        down.stream().filter(cluster.returnedAt::containsKey).forEach(cluster.repeaters::add);
-        cluster.repeaters.retainAll(down);
+        down.stream().filter(member -> !cluster.down.contains(member)).sorted().forEach(cluster::left);
+        cluster.repeaters.retainAll(firing);
         cluster.overdue.addAll(cluster.planned);
-        cluster.overdue.retainAll(down);
+        cluster.overdue.retainAll(firing);
         cluster.down = down;
         cluster.planned = down(incident, each -> each.firing() && !each.unplanned() && !each.recovering());
     }
@@ -64,12 +81,16 @@ final class RecentAbsences {
     void expire(Instant now) {
         clusters.values().removeIf(cluster -> {
             cluster.returnedAt.values().removeIf(at -> at.isBefore(now.minus(MEMORY)) || at.isAfter(now));
+            cluster.patched.removeIf(
+                    member -> !cluster.returnedAt.containsKey(member) && !cluster.down.contains(member));
             return cluster.down.isEmpty() && cluster.planned.isEmpty() && cluster.returnedAt.isEmpty();
         });
     }
 
     Notable notable(String cluster) {
         Cluster known = clusters.get(cluster);
-        return known == null ? Notable.NONE : new Notable(Set.copyOf(known.repeaters), Set.copyOf(known.overdue));
+        return known == null
+                ? Notable.NONE
+                : new Notable(Set.copyOf(known.repeaters), Set.copyOf(known.overdue), Set.copyOf(known.patched));
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.incident.diagnosis.Cause;
@@ -71,7 +72,7 @@ final class RoutineWork {
         for (IncidentCondition each : incident.conditions()) {
             String member = each.subject();
             if (member != null && affected.contains(member) && each.heldBackBy() == null) {
-                boolean active = each.firing() && !each.recovering();
+                boolean active = each.firing() && !each.recovering() && !countsPatching(each);
                 if (active || failing.containsKey(member)) {
                     absent.add(member);
                 }
@@ -94,7 +95,11 @@ final class RoutineWork {
                 .collect(Collectors.toSet());
         for (IncidentCondition each : content.conditions()) {
             Set<String> about = isRoutine(each) ? routine : other;
-            if (absent.isEmpty() && each.unplanned() && !each.recovering() && isRoutine(each)) {
+            if (absent.isEmpty()
+                    && each.unplanned()
+                    && !each.recovering()
+                    && isRoutine(each)
+                    && !countsPatching(each)) {
                 keys.add(Statement.LINGERING.key(each.condition()));
             }
             about.addAll(severities);
@@ -119,7 +124,8 @@ final class RoutineWork {
 
     private boolean isRoutine(IncidentCondition condition) {
         String member = condition.subject();
-        boolean listed = CONSEQUENCES.contains(condition.condition())
+        boolean listed = countsPatching(condition)
+                || CONSEQUENCES.contains(condition.condition())
                 || causesOf(condition).anyMatch(cause -> cause.cause().equals(Cause.MEMBER_STOPPED));
         if (!listed
                 || severalDown
@@ -131,8 +137,21 @@ final class RoutineWork {
         return member == null
                 ? !affected.isEmpty()
                 : affected.contains(member)
-                        && !condition.flapping()
+                        && (!condition.flapping() || notable.patched().contains(member))
                         && !notable.overdue().contains(member);
+    }
+
+    /** Two starts already count as a crash loop. A third one is no patching, even if it was too quick to be an absence. */
+    private boolean countsPatching(IncidentCondition condition) {
+        String member = condition.subject();
+        return condition.condition().equals(Condition.CRASH_LOOP.key())
+                && member != null
+                && notable.patched().contains(member)
+                && content.facts().stream()
+                                .filter(fact -> fact.kind() == IncidentFact.Kind.RESTARTED
+                                        && fact.members().contains(member))
+                                .count()
+                        <= 2;
     }
 
     private static boolean needsPerson(RankedCause cause, IncidentCondition condition) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,18 +26,16 @@ final class SlackIntegration implements Integration {
     @Override
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {
         MessageText text = MessageText.of(alert, occasion, context);
-        String status = text.status();
+        Message message = text.message();
         List<Object> blocks = new ArrayList<>();
-        blocks.add(Map.of("type", "header", "text", plain(status + ": " + alert.cluster(), MAX_HEADER)));
-        addSection(blocks, "", text.summary());
-        addSection(blocks, "", text.note());
-        addSection(blocks, "Next step\n", text.next());
-        addSection(blocks, "Symptoms\n", text.symptoms());
-        addSection(blocks, "Evidence\n", text.evidence());
+        blocks.add(Map.of("type", "header", "text", plain(text.headline(), MAX_HEADER)));
+        addSection(blocks, "", message.factText());
+        addSection(blocks, "Next: ", message.step());
+        addSection(blocks, "", message.details());
         blocks.add(Map.of("type", "context", "elements", footer(text)));
         return JsonText.of(Map.of(
                 "text",
-                escape(PlainText.fit(status + ": " + text.summary(), MAX_PREVIEW)),
+                escape(PlainText.fit(text.headline(), MAX_PREVIEW)),
                 "mrkdwn",
                 false,
                 "unfurl_links",

@@ -77,8 +77,8 @@ public final class SlackPreview {
                             .filter(Objects::nonNull)
                             .map(text -> text.getString("text"))
                             .toList();
-            String header = blocks.get(0);
-            messages.accept(new Message(header.substring(header.indexOf(": ") + 2), String.join("\n", blocks)));
+            String title = blocks.get(0).split(": ", 2)[1];
+            messages.accept(new Message(title.split(":? ", 2)[0], String.join("\n", blocks)));
             return Future.succeededFuture();
         }
 

@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.state.Serving;
 import java.util.EnumSet;
 import java.util.List;
@@ -39,6 +40,10 @@ enum Statement {
     UNEXPLAINED,
     /** This step stops a member that serves, or can lose data. */
     DISRUPTIVE_STEP,
+    /** A person's message has this step and these further faults. While it does, no change of the diagnosis is news. */
+    ADVICE,
+    /** A person's message gives this step for a proven cause. */
+    STEP,
     /** This member is down, and was also down a short while ago. */
     ABSENT_AGAIN,
     /** This symptom of an absence is still there although every member is back. */
@@ -50,6 +55,10 @@ enum Statement {
 
     private static final Map<String, Statement> BY_NAME =
             Stream.of(values()).collect(Collectors.toUnmodifiableMap(Statement::name, kind -> kind));
+
+    /** The kinds that reach a person only through the {@link #ADVICE}. */
+    static final Set<Statement> OF_DIAGNOSIS =
+            Set.of(CAUSE, UNEXPLAINED, DISRUPTIVE_STEP, STEP, LINGERING, ABSENT_AGAIN);
 
     /** The figures in a step vary while the step stays the same. */
     private static final Pattern FIGURE = Pattern.compile("(?<= )\\d[\\d.]*");
@@ -92,6 +101,21 @@ enum Statement {
         return keys;
     }
 
+    /** Returns the keys of what a person's message advises. */
+    static Set<String> advisedBy(IncidentSummary summary) {
+        MessageComposer message = new MessageComposer(summary);
+        RankedCause cause = message.urgentCause();
+        String step = fingerprint(message.step());
+        String advice = ADVICE.key(fingerprint(message.step() + message.notableFaults()));
+        return cause.proven() && !cause.recovered() && cause.firstStep() != null
+                ? Set.of(advice, STEP.key(step))
+                : Set.of(advice);
+    }
+
+    private static String fingerprint(String step) {
+        return Signature.fingerprint(FIGURE.matcher(step).replaceAll(""));
+    }
+
     private static Set<String> aboutCauses(IncidentSummary summary, ConditionLookup lookup) {
         Set<String> keys = new TreeSet<>();
         Incident content = summary.incident();
@@ -124,7 +148,7 @@ enum Statement {
         boolean unmarked = cause.headline() == null && !cause.cause().equals(RankedCause.UNKNOWN);
         if (cause.disruptive() || (unmarked && lookup.mayBeDestructive(cause.next()))) {
             String step = RestartCaveats.removeFrom(cause.next());
-            String fingerprint = Signature.fingerprint(FIGURE.matcher(step).replaceAll(""));
+            String fingerprint = fingerprint(step);
             keys.add(DISRUPTIVE_STEP.key(fingerprint));
             if (step.equals(cause.next())) {
                 keys.add(DISRUPTIVE_STEP.key(fingerprint + " is not refused"));

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 class TemplateIntegration implements Integration {
 
     // In bytes. Together they stay within the 4,096 of a Telegram or ntfy message, and of a Discord embed.
+    private static final int MAX_HEADLINE = 200;
     private static final int MAX_SUMMARY = 700;
     private static final int MAX_NEXT = 2800;
     private static final int MAX_DETAIL = 500;
@@ -44,15 +45,21 @@ class TemplateIntegration implements Integration {
 
     @Override
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {
-        return render(alert, MessageText.of(alert, occasion, context));
+        return render(alert, MessageText.of(alert, occasion, context), AlertText.annotations(alert, context));
     }
 
-    String render(Alert alert, MessageText text) {
+    /** The annotations have the long texts, which only a user's own template shows. */
+    String render(Alert alert, MessageText text, Map<String, String> annotations) {
         UnaryOperator<String> unchanged = UnaryOperator.identity();
-        Map<String, Object> message = new HashMap<>(texts(alert, text, Escaping::inert, unchanged));
-        message.put("plain", texts(alert, text, unchanged, unchanged));
-        message.put("html", texts(alert, text, unchanged, Escaping::html));
-        message.put("code", texts(alert, text, unchanged, Escaping::code));
+        Map<String, Object> message = new HashMap<>(texts(alert, text, annotations, Escaping::inert, unchanged));
+        message.put("plain", texts(alert, text, annotations, unchanged, unchanged));
+        message.put("html", texts(alert, text, annotations, unchanged, Escaping::html));
+        message.put("code", texts(alert, text, annotations, unchanged, Escaping::code));
+        message.put(
+                "markdown", texts(alert, text, annotations, unchanged, each -> Escaping.withCodeSpans(each, "`", "`")));
+        message.put(
+                "chat_html",
+                texts(alert, text, annotations, unchanged, each -> Escaping.withCodeSpans(each, "<code>", "</code>")));
         message.put("resolved", alert.resolved());
         message.put("page", !alert.resolved() && alert.severity().compareTo(Severity.PAGE) >= 0);
         return template.render(message);
@@ -71,23 +78,34 @@ class TemplateIntegration implements Integration {
 
     /** {@code substitute} applies to the texts that can quote a member, before they are cut; {@code escape} to all, afterwards. */
     private Map<String, Object> texts(
-            Alert alert, MessageText text, UnaryOperator<String> substitute, UnaryOperator<String> escape) {
+            Alert alert,
+            MessageText text,
+            Map<String, String> annotations,
+            UnaryOperator<String> substitute,
+            UnaryOperator<String> escape) {
         Map<String, String> texts = new HashMap<>();
+        Map<String, String> firing = alert.resolved() ? Map.of() : annotations;
+        int maxStep = Math.max(MAX_DETAIL, MAX_NEXT - visibleLinkBytes(text));
+        texts.put("headline", fit(text.headline(), substitute, MAX_HEADLINE));
+        texts.put("facts", fit(text.message().factText(), substitute, MAX_SUMMARY));
+        texts.put("step", fit(text.message().step(), substitute, maxStep));
+        texts.put("details", text.message().details());
         texts.put("title", text.status() + ": " + alert.cluster());
         texts.put("cluster", alert.cluster());
         texts.put("severity", alert.severity().word());
         texts.put("incident", alert.content().id());
-        texts.put("note", text.note());
+        texts.put("note", annotations.getOrDefault("status", ""));
         texts.put("incident_url", text.incidentUrl());
         texts.put("runbook_url", text.runbookUrl());
-        texts.put("summary", fit(text.summary(), substitute, MAX_SUMMARY));
-        texts.put("next", fit(text.next(), substitute, Math.max(MAX_DETAIL, MAX_NEXT - visibleLinkBytes(text))));
-        texts.put("symptoms", fit(text.symptoms(), substitute, MAX_DETAIL));
-        texts.put("evidence", fit(text.evidence(), substitute, MAX_DETAIL));
+        texts.put("summary", fit(annotations.getOrDefault("summary", alert.cluster()), substitute, MAX_SUMMARY));
+        texts.put("next", fit(firing.getOrDefault("next", ""), substitute, maxStep));
+        texts.put("symptoms", fit(firing.getOrDefault("symptoms", ""), substitute, MAX_DETAIL));
+        texts.put("evidence", fit(firing.getOrDefault("evidence", ""), substitute, MAX_DETAIL));
         texts.put("footer", fit(text.footer(), substitute, MAX_FOOTER));
         texts.replaceAll((name, value) -> escape.apply(value));
         Map<String, Object> all = new HashMap<>(texts);
         all.put(BodyTemplate.NEXT_LINES, lines(texts.getOrDefault("next", "")));
+        all.put(BodyTemplate.STEP_LINES, lines(texts.getOrDefault("step", "")));
         return all;
     }
 

@@ -23,6 +23,8 @@ causes:
     remedy:
       - if: [member.corruption-alarm, healthy-majority]
         restarts: member
+        brief: &data-corrupted-brief >-
+          Keep every member's data, and compare their hashes as the full procedure shows. Do not disarm the alarm until they agree.
         intro: Find the member whose data differs, and replace it.
         backup: &backup >-
           Point etcdctl at {detail.healthy_member} and take a backup with `etcdctl snapshot save backup-$(date +%s).db`.
@@ -41,7 +43,8 @@ causes:
             If only member add fails, repeat it alone. Once it has succeeded, move the member's data directory aside, and start it with an
             empty data directory and the printed settings.
           - &disarm-corrupt Run `etcdctl alarm disarm`, which clears every alarm, only when all voters return the same hash.
-      - step: [&keep-copies Keep a copy of every member's data directory., *compare, *disarm-corrupt]
+      - brief: *data-corrupted-brief
+        step: [&keep-copies Keep a copy of every member's data directory., *compare, *disarm-corrupt]
   revision-diverged:
     summary: Members have different revisions at the same applied index, so they hold different data.
     when: [revision-diverged]
@@ -49,10 +52,12 @@ causes:
     remedy:
       - if: [member.revision-diverged, healthy-majority]
         restarts: member
+        brief: &revision-diverged-brief Keep every member's data, and compare their hashes as the full procedure shows.
         intro: Confirm that only {member} differs, and replace it.
         backup: *backup
         destructive: [*compare, *replace, *rejoin]
-      - step: [*keep-copies, *compare, "No healthy majority is confirmed, so any member may hold the only correct copy."]
+      - brief: *revision-diverged-brief
+        step: [*keep-copies, *compare, "No healthy majority is confirmed, so any member may hold the only correct copy."]
   database-full:
     summary: The database reached its quota. The NOSPACE alarm blocks writes until it is disarmed.
     when: [database-full]
@@ -76,6 +81,9 @@ causes:
       - if: [database-full]
         restarts: any
         unless: &data-in-doubt [corruption-alarm, revision-diverged, quorum-lost, leader-absent]
+        brief: &database-full-brief >-
+          Stop any client that is filling the database. Then free space with the full procedure, which takes a backup and discards old
+          revisions.
         intro: >-
           If --quota-backend-bytes is lower on {member} than on its peers, raise it and disarm the alarm. Otherwise free space in the
           database first.
@@ -105,7 +113,7 @@ causes:
               Raise --quota-backend-bytes if the disks have room. Apply it to one member at a time, each only when
               `etcdctl get health` succeeds on all other voters.
             - Then disarm again.
-      - {restarts: any, step: [*raise-quota, *disarm]}
+      - {brief: "Check that the disks have room (`df`), then raise the quota as the full procedure shows.", restarts: any, step: [*raise-quota, *disarm]}
   database-quota-low:
     summary: The database is close to its quota.
     when: [database-quota-low]
@@ -114,6 +122,7 @@ causes:
       - if: [database-quota-low]
         restarts: any
         unless: *data-in-doubt
+        brief: *database-full-brief
         intro: Free space in the database before it is full.
         backup: *snapshot
         destructive: [*compact, *check-space, *defragment, ["If this frees too little, the quota is too small.", *raise-quota]]
@@ -127,6 +136,7 @@ causes:
     remedy:
       - if: [history-lost]
         restarts: any
+        brief: Unless this was intended, stop the clients that write and copy every member's data directory, old and new.
         backup: Unless this was intended, stop the clients that write and copy every member's data directory, old and new.
         destructive: >-
           On {host}, check that --data-dir is the original directory and is mounted (`findmnt`), and start all members on their original
@@ -142,9 +152,10 @@ causes:
     remedy:
       - if: [detail.defragmenting=true]
         step: "{member} is defragmenting. Do not restart it. Send clients to the other members, and check its disk with `iostat -x 1 5`."
-      - >-
-        Check the disk that holds the database of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`) and whether a defragmentation is
-        running. Then {log:took too long|slow|defrag}.
+      - brief: Check the disk of {member} on {host} (`iostat -x 1 5`), and whether a defragmentation is running.
+        step: >-
+          Check the disk that holds the database of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`) and whether a defragmentation is
+          running. Then {log:took too long|slow|defrag}.
   connections-failing:
     summary: A member serves its open connections but accepts no new ones.
     when: [connections-failing]
@@ -152,13 +163,15 @@ causes:
     explains: [member-not-serving, no-serving-member]
     remedy:
       - if: [detail.accepting]
+        brief: Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
         step: New connections to {member} succeed again. Wait for the condition to clear.
       - if: [detail.failure=tls]
         unless: [detail.unanswered]
         step: New TLS connections fail. {certificate}. If the handshake hangs, check its file descriptor limit (LimitNOFILE).
       - if: [detail.failure=dns]
         step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
-      - check: >-
+      - brief: Try {member} from a client on another host. If that fails too, check its firewall and file descriptor limit.
+        check: >-
           Test a client from another host. If it works, check the agent's network path and, with TLS, whether its cert-file was revoked. Otherwise
           check the firewall of {host} and for packet loss (`mtr {host}`), and compare the connections of {member} (`ss -tn state established`) with its file descriptor limit
           (LimitNOFILE). etcd stops accepting clients 150 below that limit.
@@ -167,6 +180,7 @@ causes:
     explains: [proposals-failing, peer-round-trip-slow, connectivity, progress]
     before: member-starved
     remedy:
+      brief: Test large packets from the host of {leader-name} with `ping -c 3 -M do -s 1472 {host}`.
       check: >-
         Test large packets from the host of {leader-name} with `ping -c 3 -M do -s 1472 {host}` (the MTU less 28 bytes). If only small ones
         pass, compare the MTU of both hosts and any tunnel between them. Otherwise check for packet loss and full queues (`mtr`, `ss -ti`).
@@ -177,12 +191,14 @@ causes:
     explains: [member-down, crash-loop, connectivity, leadership, history, progress]
     before: member-stopped
     remedy:
-      - >-
-        Keep the data directory of {member}, which may be the only copy, and take a backup from it with
-        `etcdctl snapshot save backup-$(date +%s).db`. Take --force-new-cluster out of its settings. Only after the backup succeeded, add
-        the other members again, one at a time: run `etcdctl member add NAME --learner --peer-urls=PEER_URL`, start the member on a new
-        data directory with the printed settings, and repeat `etcdctl member promote ID` until it succeeds. Do not start them on their old data,
-        but keep it: the reset drops writes that {member} did not yet know to be committed.
+      - brief: >-
+          Back up {member}, which may hold the only copy. Keep the others stopped and keep their data: the reset may have dropped writes.
+        step: >-
+          Keep the data directory of {member}, which may be the only copy, and take a backup from it with
+          `etcdctl snapshot save backup-$(date +%s).db`. Take --force-new-cluster out of its settings. Only after the backup succeeded, add
+          the other members again, one at a time: run `etcdctl member add NAME --learner --peer-urls=PEER_URL`, start the member on a new
+          data directory with the printed settings, and repeat `etcdctl member promote ID` until it succeeds. Do not start them on their old data,
+          but keep it: the reset drops writes that {member} did not yet know to be committed.
       - check: Compare `etcdctl member list` and `etcdctl endpoint status` on {member} with those of the other members.
   disk-stalled:
     explains: [member-hung, apply-stalled, backend-commit-slow]
@@ -193,9 +209,11 @@ causes:
     proof: A linked peer reports that it is sending the snapshot.
     explains: [member-down, member-booting, apply-stalled, connections-failing, connectivity, progress]
     before: member-frozen
-    remedy: >-
-      Wait for {member} to receive and load the snapshot. Do not restart it or the leader, because the transfer would start over. If it
-      takes too long or repeats, check the bandwidth from {leader-name} to {host} and the disk of {member}.
+    remedy:
+      brief: Let {member} load the snapshot. Do not restart it or the leader, because the transfer would start over.
+      step: >-
+        Wait for {member} to receive and load the snapshot. Do not restart it or the leader, because the transfer would start over. If it
+        takes too long or repeats, check the bandwidth from {leader-name} to {host} and the disk of {member}.
   cluster-id-mismatch:
     summary: An added member runs but has not joined, as when it was started as a new cluster and so has another cluster id.
     explains: [member-down, member-booting, connections-failing, connectivity, leadership, progress]
@@ -203,12 +221,15 @@ causes:
     remedy:
       - if: [healthy-majority]
         restarts: member
+        brief: &cluster-id-mismatch-brief >-
+          {log:cluster id mismatch|rejected|error}.
         backup: >-
           {member} runs but has not joined as {detail.id}. {log:cluster id mismatch|rejected|error}, and compare its --initial-cluster and
           --initial-cluster-state with what member add printed. If the log shows a mismatch, stop {member} and keep a copy of its data
           directory.
         destructive: Then start it with an empty data directory and --initial-cluster-state=existing.
-      - check: >-
+      - brief: *cluster-id-mismatch-brief
+        check: >-
           {member} runs but has not joined as {detail.id}. {log:cluster id mismatch|rejected|error}, and compare its --initial-cluster and
           --initial-cluster-state with what member add printed.
         step: Keep its data directory.
@@ -218,6 +239,7 @@ causes:
     explains: [certificate-expiring, member-down, member-booting, connections-failing, connectivity, leadership, progress]
     before: wrong-group
     remedy:
+      brief: Check the dates, host name and issuer of the peer certificate of {member} (--peer-cert-file) before you restart any member.
       check: >-
         Check the peer certificate of {member} with `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates
         -issuer -ext subjectAltName`. It must be current, name that host and come from the authority in --peer-trusted-ca-file; check those
@@ -236,35 +258,42 @@ remedies:
   database-fragmented:
     - if: [database-fragmented]
       unless: [member-down, quorum-lost, leader-absent, corruption-alarm, revision-diverged]
+      brief: Check the free space of every member (`df`), then defragment one at a time with the full procedure.
       step: [*check-space, *defragment]
     - Defragmentation takes a member out of service, so wait until all members are healthy.
   database-fragmented.first: Check the database sizes with `etcdctl endpoint status --cluster -w table` and each member's free space with `df`.
-  certificate-expiring.peer: >-
-    Renew the peer certificate of {member} (--peer-cert-file) before {detail.expires_at}. Afterwards check it with
-    `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates`.
+  certificate-expiring.peer:
+    brief: Renew the peer certificate of {member} (--peer-cert-file) before {detail.expires_at}.
+    step: >-
+      Renew the peer certificate of {member} (--peer-cert-file) before {detail.expires_at}. Afterwards check it with
+      `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates`.
   wrong-group:
     - if: [healthy-majority]
       restarts: member
+      brief: Keep clients away from {member} and keep its data, which may hold writes that the others lack. Then follow the full procedure.
       backup: *backup
       destructive:
         - >-
           Stop {member} and keep its data, because clients may have written to it. Find its old id with `etcdctl member list` and run
           `etcdctl member remove OLD_ID && etcdctl member add {member} --peer-urls=PEER_URL`.
         - *rejoin
-    - >-
-      Keep the data directory of {member}: no other healthy majority is confirmed, so it may hold the only copy. Take a backup from it with
-      `etcdctl snapshot save backup-$(date +%s).db`, then compare `etcdctl member list` and `etcdctl endpoint status` on all members.
+    - brief: Keep the data of {member}, which may be the only copy, and compare `etcdctl member list` on all members.
+      step: >-
+        Keep the data directory of {member}: no other healthy majority is confirmed, so it may hold the only copy. Take a backup from it with
+        `etcdctl snapshot save backup-$(date +%s).db`, then compare `etcdctl member list` and `etcdctl endpoint status` on all members.
     - check: Compare `etcdctl member list` and `etcdctl endpoint status` on {member} with those of the other members.
   voter-not-started:
     # With two voters, every committed entry is on both, so the running one has all the data.
     - if: [quorum-lost, detail.votes=2]
       restarts: member
+      brief: &voter-not-started-brief Start the added member {detail.id} with the settings that member add printed.
       backup: >-
         Start the added member {detail.id} with the settings that member add printed; that restores the quorum. If it cannot be started,
         stop {member} and copy its data directory as a backup.
       destructive: Then start {member} once with --force-new-cluster, and take that flag out of its settings again.
     - if: [quorum-margin]
       unless: [quorum-lost, leader-absent]
+      brief: *voter-not-started-brief
       backup: >-
         Start the added member {detail.id} and add it to the agent's configuration. If it was added by mistake, point etcdctl at {member} and
         take a backup with `etcdctl snapshot save backup-$(date +%s).db`.
@@ -278,6 +307,8 @@ remedies:
   crash-loop.failed-starts:
     # It stops a member that never gets to serve, so restart advice does not apply.
     - if: [healthy-majority]
+      brief: &crash-loop-failed-starts-brief >-
+        {log:no space left|tocommit|already been bootstrapped|panic|fatal}. Keep its data directory.
       backup: >-
         {log:no space left|tocommit|already been bootstrapped|panic|fatal}. For "no space left on device", free space on its disk (`df`); it
         then starts with its data. Only "tocommit is out of range" or "has already been bootstrapped" means that its data is gone; fix any
@@ -288,11 +319,15 @@ remedies:
           Only if the data is gone, stop {member} and run
           `etcdctl member remove {detail.id} && etcdctl member add {member} --peer-urls={detail.peer_url}`.
         - *rejoin
-    - >-
-      {log:no space left|tocommit|already been bootstrapped|panic|fatal}, and check that --data-dir is right, mounted (`findmnt`) and not
-      full (`df`). A member without its data must be removed and added again, but only when the others are a healthy majority.
+    - brief: *crash-loop-failed-starts-brief
+      step: >-
+        {log:no space left|tocommit|already been bootstrapped|panic|fatal}, and check that --data-dir is right, mounted (`findmnt`) and not
+        full (`df`). A member without its data must be removed and added again, but only when the others are a healthy majority.
   member-stopped.removed:
     - if: [healthy-majority]
+      brief: &member-stopped-removed-brief >-
+        {member} was removed from the cluster. If that was intended, take it out of the agent's configuration; otherwise follow the full
+        procedure.
       backup: >-
         Take {member} out of the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
         If a learner is waiting to replace it, promote that one. To add it back instead, first point etcdctl at {detail.healthy_member} and take a
@@ -301,14 +336,16 @@ remedies:
       destructive: >-
         Then run `etcdctl member add {member} --learner --peer-urls=PEER_URL`, move its data directory aside, and start it on {host} with an
         empty data directory and the printed settings. Repeat `etcdctl member promote ID` until it succeeds, before you add another member.
-    - >-
-      {member} is no longer a member and cannot rejoin with its old data. If that was intended, take it out of the agent's
-      configuration or, if it was discovered, set the parameter committee-size to {detail.votes}. Otherwise keep its data directory. To add it back, as after --force-new-cluster,
-      first finish adding any other member: start it and repeat `etcdctl member promote ID` until it
-      succeeds. Only when `etcdctl endpoint health --cluster` succeeds, run `etcdctl member add {member} --learner --peer-urls=PEER_URL`,
-      start it on a new data directory with the printed settings, and promote it too.
+    - brief: *member-stopped-removed-brief
+      step: >-
+        {member} is no longer a member and cannot rejoin with its old data. If that was intended, take it out of the agent's
+        configuration or, if it was discovered, set the parameter committee-size to {detail.votes}. Otherwise keep its data directory. To add it back, as after --force-new-cluster,
+        first finish adding any other member: start it and repeat `etcdctl member promote ID` until it
+        succeeds. Only when `etcdctl endpoint health --cluster` succeeds, run `etcdctl member add {member} --learner --peer-urls=PEER_URL`,
+        start it on a new data directory with the printed settings, and promote it too.
   member-stopped:
     - if: [detail.needed]
+      brief: Start {detail.needed_with_hosts}.
       step: Start {detail.needed} to restore quorum. {start}.
     - if: [detail.votes=1, detail.voter=true]
       step: "{member} is the only voter, so keep its data directory, and take any --force-new-cluster out of its settings. {start}."
@@ -316,9 +353,11 @@ remedies:
       step: "{start}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead."
     - "{start}."
     - check: Check whether {member} is running on {host}, and listens at {url}.
-  member-stopped.added: >-
-    {member} was added as {detail.id} and has not started. Start it on {host} with the settings that member add printed and a new data
-    directory. If it was added as a learner and should vote, repeat `etcdctl member promote {detail.id}` until it succeeds.
+  member-stopped.added:
+    brief: Start {member} on {host} with the settings that member add printed and a new data directory.
+    step: >-
+      {member} was added as {detail.id} and has not started. Start it on {host} with the settings that member add printed and a new data
+      directory. If it was added as a learner and should vote, repeat `etcdctl member promote {detail.id}` until it succeeds.
   member-stopped.unconfirmed:
     check: Check that {member} serves metrics at {url} (--listen-metrics-urls or --listen-client-urls).
     step: If that address is right, {start}.

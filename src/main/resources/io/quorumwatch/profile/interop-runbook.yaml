@@ -38,10 +38,14 @@ remedies:
   message-unverified: >-
     Check that the source chain's node is in sync and still has the referenced block.
     If that chain has no member, add one, or list the whole dependency set in parameters.chains.
-  safe-message-unverified: >-
-    A message became safe or final without being verified; it may still be valid.
-    Find it in GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched and compare it with its source log on an independent node.
-    Then give the agent a node of the source chain that is in sync and serves that block's logs.
+  safe-message-unverified:
+    brief: >-
+      Compare the message with its source log on an independent node. GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched lists
+      it.
+    step: >-
+      A message became safe or final without being verified; it may still be valid.
+      Find it in GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched and compare it with its source log on an independent node.
+      Then give the agent a node of the source chain that is in sync and serves that block's logs.
   messages-unread: >-
     Check queued_blocks and last_error in GET /api/v1/clusters/{cluster}/messages.
     If the queue is not shrinking, fix that error or point {member} at a faster node.
@@ -54,9 +58,11 @@ remedies:
     If {member} is a load balancer, compare eth_blockNumber on its backends and take the lagging one out, or give the agent each node's own
     address. If it is one node, it was rewound: check that it is catching up.
   node-behind: "Check that the rollup node of {member} is running, has peers and can reach the Engine API of {member}."
-  credentials-rejected: >-
-    op-geth answers 403 to a host name that is not in its `--http.vhosts`: add {host} to that flag, or give the agent the node's IP address.
-    If a provider or proxy serves {member}, check the key or credentials instead. Test with `quorumwatch check --live FILE`.
+  credentials-rejected:
+    brief: Try {member} from a client. If clients work, check that op-geth's `--http.vhosts` has {host}, and the agent's credentials.
+    step: >-
+      op-geth answers 403 to a host name that is not in its `--http.vhosts`: add {host} to that flag, or give the agent the node's IP address.
+      If a provider or proxy serves {member}, check the key or credentials instead. Test with `quorumwatch check --live FILE`.
   safe-head-stale: "Check that the batcher is posting to L1, and that the rollup node of {member} is deriving and cross-validating blocks."
   finalized-head-stale: "Check that L1 is finalizing, and that the rollup node of {member} can reach its L1 endpoints."
   rpc-rate-limited: "Raise the provider's quota for {member}, use your own node, or increase poll-every."

@@ -41,6 +41,8 @@ causes:
     explains: *refusal
     before: member-starved
     remedy:
+      brief: >-
+        {log:unauthorized|expired|quote|MR_TD}.
       check: >-
         {log:unauthorized|expired|quote|MR_TD}. An expired quote is the most common reason. Otherwise compare its clock and then its MR_TD
         with those of the committee.
@@ -64,6 +66,7 @@ causes:
     summary: All servers are bonded, but no leader has been elected.
     explains: [leader-absent, election-fruitless, progress, rounds]
     remedy:
+      brief: Compare the clocks of all servers (`chronyc tracking`), then check the network between them.
       check: >-
         An election normally settles within the election timeout ({parameter.election-timeout}) plus the bootstrap delay
         ({parameter.bootstrap-delay}). Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break
@@ -75,14 +78,17 @@ causes:
     remedy:
       - if: [leader-multiple]
         restarts: any
+        brief: &split-brain-brief >-
+          Compare the clocks of all servers (`chronyc tracking`), then check the network between them. Save their logs before any restart.
         backup: &check-first >-
           Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break Raft timing. Then check the
           network between them, because a split that outlasts the election timeout is usually a partition. Save the logs of all servers.
         destructive: &stop-minority >-
           As a last resort, send SIGTERM to the servers on the minority side and start them again. They rejoin as followers and lose what
           they committed alone.
-      - {if: [rival-leader], restarts: any, backup: *check-first, destructive: *stop-minority}
-      - check: *check-first
+      - {brief: *split-brain-brief, if: [rival-leader], restarts: any, backup: *check-first, destructive: *stop-minority}
+      - brief: *split-brain-brief
+        check: *check-first
   wrong-group:
     explains: [attestation-refused, discovery-slow, server-registry-incomplete]
     remedy:
@@ -107,9 +113,10 @@ remedies:
     - if: [detail.says]
       restarts: any
       step: On {member}, {detail.says} ({detail.expires_at}). Restart that peer, which fetches a new quote.
-    - >-
-      The ticket of {member} is valid until {detail.expires_at}. {restart}, which fetches a new quote. Renew one member at a time, each
-      only when the previous one is bonded again: a member that gets no new quote cannot rejoin.
+    - brief: Before {detail.expires_at}, {restart}, which fetches a new quote. Restart no other member until it is bonded again.
+      step: >-
+        The ticket of {member} is valid until {detail.expires_at}. {restart}, which fetches a new quote. Renew one member at a time, each
+        only when the previous one is bonded again: a member that gets no new quote cannot rejoin.
   discovery-slow:
     check: Check that {member} reaches its relay and the DHT.
     step: If it does not, give it an explicit bootstrap peer.

@@ -22,12 +22,15 @@ causes:
     log-events: [write-failed, replication-failed]
     remedy:
       - if: [member.lead-change-stuck]
+        brief: &disk-full-brief >-
+          Check the data disk of {member} (`df` on {host}), and grow it if it is full. Delete no file, and do not restart it yet.
         step: >-
           Check whether the data disk of {member} is full (`df` on {host}), and grow it. Do not delete its database or WAL file. The node
           keeps draining: once it has space and its netsy_primary_chunk_buffer_records is 0, {restart}.
-      - >-
-        Check whether the data disk of {member} is full (`df` on {host}), and grow it. Do not delete its database or WAL file, and do not
-        restart it before it has space. {log:disk is full|write_failed|failed to replicate}.
+      - brief: *disk-full-brief
+        step: >-
+          Check whether the data disk of {member} is full (`df` on {host}), and grow it. Do not delete its database or WAL file, and do not
+          restart it before it has space. {log:disk is full|write_failed|failed to replicate}.
   object-storage-failing:
     summary: Writes to object storage fail.
     when: [object-storage-failing, flushes-failing]
@@ -38,26 +41,33 @@ causes:
     before: member-stopped
     remedy:
       - if: [member.member-down]
+        brief: Check that {host} can write to object storage. Keep the data directory of {member}, which may hold the only copy of some records.
         step: >-
           Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. {start}. Keep its
           data directory, which may hold records that object storage lacks.
       - if: [member.lead-change-stuck]
+        brief: &object-storage-failing-brief >-
+          Check that {host} can write to object storage (network, credentials, quota). Do not restart {member} until its records are
+          stored, or they can be lost.
         step: >-
           Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. If {member} keeps
           draining after its records are stored, {restart}.
-      - >-
-        Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Do not restart {member}
-        until its records are in object storage.
+      - brief: *object-storage-failing-brief
+        step: >-
+          Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Do not restart {member}
+          until its records are in object storage.
   sync-writes-late:
     summary: Object storage is too slow for synchronous writes, which queue on the Primary until their clients give up.
     when: [sync-writes-late]
     explains: [object-storage-slow, quorum-writes-lost, client-requests-slow, proposals-failing, proxy-requests-failing, no-serving-member,
                member-not-serving]
     before: member-stopped
-    remedy: >-
-      Check the network from {host} to object storage, and whether the bucket is throttled. If mode="sync" in
-      netsy_object_storage_write_duration_seconds is as fast as usual, check the disk of {member} and the write rate of its clients.
-      Bring back any missing Replica, because quorum writes do not wait for object storage.
+    remedy:
+      brief: Check the network from {host} to object storage and whether the bucket is throttled, and bring back any missing Replica.
+      step: >-
+        Check the network from {host} to object storage, and whether the bucket is throttled. If mode="sync" in
+        netsy_object_storage_write_duration_seconds is as fast as usual, check the disk of {member} and the write rate of its clients.
+        Bring back any missing Replica, because quorum writes do not wait for object storage.
   object-storage-behind:
     summary: Committed records reach object storage too slowly.
     when: [object-storage-behind, object-storage-lag, chunk-buffer-pressure]
@@ -108,6 +118,7 @@ causes:
           Only the Elector is degraded. It does not recover by itself, but restarting it can take the Primary down. When a write outage is
           acceptable, pause writes and {restart}. Then check for degraded nodes again.
       - if: [detail.other_nodes]
+        brief: Pause writes if you can, to avoid a gap in its data, and {restart}. Restart no further node yet.
         step: >-
           A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}. Also degraded:
           {detail.other_nodes}. Restart no further node until `quorumwatch explain {cluster}` says so. One restart may be enough, and that of
@@ -140,16 +151,19 @@ causes:
         step: >-
           {member} is in the backfill stage and may be waiting for a Primary. Resolve the other causes first, then
           {log:loading_stage|backfill|follow stream}.
-      - >-
-        {member} is in the backfill stage. Check that it can read from object storage and reach the Primary, and
-        {log:loading_stage|backfill|imported}. If it imports nothing, {restart}.
+      - brief: Check that {member} can read from object storage and reach the Primary.
+        step: >-
+          {member} is in the backfill stage. Check that it can read from object storage and reach the Primary, and
+          {log:loading_stage|backfill|imported}. If it imports nothing, {restart}.
   replica-data-gap:
     summary: A Replica missed the records that were written while it was disconnected.
     when: [replica-data-gap]
-    remedy: >-
-      Route clients away from {member}, which lacks revisions between {detail.first_missing_revision} and {detail.last_missing_revision}.
-      Pause writes, wait until netsy_primary_chunk_buffer_records is 0 on the Primary and back up the data directory of {member}. Then
-      {restart}, but only if both succeeded; it reloads the records from object storage. A restart under writes can leave a new gap.
+    remedy:
+      brief: Route clients away from {member}, then reload its records with the full procedure. A restart under writes can leave a new gap.
+      step: >-
+        Route clients away from {member}, which lacks revisions between {detail.first_missing_revision} and {detail.last_missing_revision}.
+        Pause writes, wait until netsy_primary_chunk_buffer_records is 0 on the Primary and back up the data directory of {member}. Then
+        {restart}, but only if both succeeded; it reloads the records from object storage. A restart under writes can leave a new gap.
   primary-election-failed:
     summary: The Elector runs elections, but none succeeds.
     when: [primary-elections-failing, election-fruitless]
@@ -162,9 +176,10 @@ causes:
       - if: [member-degraded]
         restarts: any
         step: Only a healthy node can become Primary. Restart the degraded nodes one at a time, each only when the previous one is healthy.
-      - >-
-        Read the error field of election_failed in the log of the Elector; the reason field is always contact_failure. Check that the
-        Elector reaches the previous Primary and a majority of the nodes on the peer port, and that a healthy node exists.
+      - brief: Read the error field of election_failed in the log of the Elector.
+        step: >-
+          Read the error field of election_failed in the log of the Elector; the reason field is always contact_failure. Check that the
+          Elector reaches the previous Primary and a majority of the nodes on the peer port, and that a healthy node exists.
   primary-not-replaced:
     summary: The Primary has stepped down, but the Elector runs no election.
     proof: All nodes report that they are healthy Replicas, and the Elector that it runs no election.
@@ -231,9 +246,11 @@ causes:
     remedy: Check the snapshot thresholds, the free disk space on {host} and write access to the bucket, and {log:snapshot}.
 
 remedies:
-  certificate-expired.client-port: >-
-    Renew the expired certificate of {member}, and those of the other nodes. Netsy loads them only when it starts. So after the renewal, pause
-    writes if you can, and {restart}. Restart one node at a time, the Elector last.
+  certificate-expired.client-port:
+    brief: Renew the certificates of all nodes, then load them in the order that the full procedure gives.
+    step: >-
+      Renew the expired certificate of {member}, and those of the other nodes. Netsy loads them only when it starts. So after the renewal, pause
+      writes if you can, and {restart}. Restart one node at a time, the Elector last.
   restart-warning:
     - if: [object-storage-behind]
       step: Do not restart any running node until object storage has the Primary's records.

@@ -15,11 +15,15 @@ causes:
     # Fencing must not wait for restart advice, so it declares no restart.
     remedy: &split
       - if: [healthy-majority]
+        brief: &split-brain-brief >-
+          Stop {member} on {host} and keep its data, which has writes that the others lack. If you recovered it alone on purpose, stop the
+          others instead.
         backup: &fence >-
           If you recovered {member} alone on purpose, stop only the other servers, and keep their data. Otherwise stop it on {host} and keep a copy of its data
           directory, which has writes that they lack. Do not join it to them with that data.
         destructive: Give it their `bootstrap_expect`, join addresses and gossip key, move its data directory aside and start it.
-      - *fence
+      - brief: *split-brain-brief
+        step: *fence
   gossip-failing:
     summary: A server is outside the gossip pool, because of its gossip key or a blocked port.
     when: [gossip-failing]
@@ -28,6 +32,7 @@ causes:
     explains: [member-down, client-check-failing, connectivity, leadership, progress]
     before: member-frozen
     remedy:
+      brief: Search the log of {member} for "decrypt", which means a wrong gossip key. Otherwise check that its gossip port is open.
       check: Search the log of {member} for "decrypt". `nomad server members` shows what each side sees.
       step: >-
         If the log has that word, correct the gossip key: a keyring file in its data directory overrides `encrypt`. Otherwise open TCP and UDP port
@@ -40,6 +45,9 @@ remedies:
   split-brain.stopped: *split
   credentials-rejected:
     - if: [detail.accepted_before=true]
+      brief: &credentials-rejected-brief >-
+        Check that {member} names the same leader as its peers at /v1/status/leader, and kept its data. Change the agent's token only if
+        clients work.
       step:
         - &rejecting >-
           {member} is running, but rejects the token that it accepted before, as a restarted server does until it has a leader. Request
@@ -51,28 +59,40 @@ remedies:
     - >-
       Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent` and `operator`, and test it with
       `quorumwatch check --live FILE`.
-  member-restarted.rejecting: *rejecting
+  member-restarted.rejecting:
+    brief: *credentials-rejected-brief
+    step: *rejecting
   connections-failing:
     - if: [detail.accepting]
+      brief: Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
       step: New connections to {member} succeed again. Wait for the condition to clear.
     - if: [detail.unanswered]
+      brief: Check whether {member} on {host} is at its file descriptor limit (/proc/PID/limits). Otherwise check the firewall.
       step: >-
         New connections to {member} hang, as they do at its file descriptor limit. On {host}, compare `ls /proc/PID/fd | wc -l` with
         /proc/PID/limits. At the limit, close the clients that leak connections (`ss -tn`) or raise LimitNOFILE. Otherwise check the firewall.
     - if: [detail.failure=dns]
       step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
     - if: [detail.failure=tls]
+      brief: Try {member} from a client. If that fails too, check its certificate; otherwise check `limits.http_max_conns_per_client`.
       step:
         - &limit >-
           Count the connections from the agent's address to {member} (`ss -tn`). At `limits.http_max_conns_per_client` the server rejects
           more from that address, but still serves others. Clients that share the address are affected too.
           Close the idle ones or raise that limit.
         - Otherwise {certificate}.
-    - step: [*limit, "Otherwise check the file descriptor limit (LimitNOFILE) on {host}."]
-  connections-failing.first: *limit
-  scrapes-rate-limited: *limit
+    - brief: &scrapes-rate-limited-brief >-
+        Compare the connections from the agent's address to {member} (`ss -tn`) with `limits.http_max_conns_per_client`.
+      step: [*limit, "Otherwise check the file descriptor limit (LimitNOFILE) on {host}."]
+  connections-failing.first:
+    brief: *scrapes-rate-limited-brief
+    step: *limit
+  scrapes-rate-limited:
+    brief: *scrapes-rate-limited-brief
+    step: *limit
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
+      brief: Check the network between the {detail.sides}, and the disk of {member} (`df`).
       check:
         - &sides >-
           Check the network between the {detail.sides}: TCP port 4647 for Raft, and TCP and UDP port 4648 for gossip. `nomad server
@@ -80,29 +100,37 @@ remedies:
         - Also check the disk of {member} (`df`, `dmesg | tail`), because a full or failed disk looks the same.
       step: &majority Do not restart servers on the majority side.
     - {if: [detail.majority=true], check: *sides, step: *majority}
-    - check:
+    - brief: Check the network between the {detail.sides}, and then every disk (`df`).
+      check:
         - *sides
         - "If they are connected, check every disk (`df`): a leader that cannot write steps down."
       step: Do not restart any server, because that does not reconnect them.
-  member-stopped.removed: >-
-    {member} was removed from the Raft configuration. If it was retired, take it out of the agent's configuration or, if it was discovered,
-    set the parameter committee-size to {detail.votes}. Autopilot also removes a
-    server that has failed, and adds it again when it returns; in that case, {start}.
+  member-stopped.removed:
+    brief: Unless it was retired, {start}. Keep its data directory.
+    step: >-
+      {member} was removed from the Raft configuration. If it was retired, take it out of the agent's configuration or, if it was discovered,
+      set the parameter committee-size to {detail.votes}. Autopilot also removes a
+      server that has failed, and adds it again when it returns; in that case, {start}.
   member-never-joined:
-    - &join >-
-      Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. Only if `nomad server members` does not list it as alive
-      and `nomad agent-info` against {member} shows last_log_index = 0, run `nomad operator raft list-peers && nomad server join {host}` against
-      a server of the cluster. Joining a server that has a log of its own can lose data. Change no other server until it is listed as a voter.
+    - brief: &member-never-joined-brief Check the join addresses, `bootstrap_expect` and the gossip key of {member}.
+      step: &join >-
+        Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. Only if `nomad server members` does not list it as alive
+        and `nomad agent-info` against {member} shows last_log_index = 0, run `nomad operator raft list-peers && nomad server join {host}` against
+        a server of the cluster. Joining a server that has a log of its own can lose data. Change no other server until it is listed as a voter.
     - check: Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}.
-  member-booting.first: *join
+  member-booting.first:
+    brief: *member-never-joined-brief
+    step: *join
   unmonitored-member-down:
     check: >-
       Find {detail.id} with `nomad operator autopilot health` (before Nomad 1.8, `nomad operator api /v1/operator/autopilot/health`), and
       check whether it runs and why the agent's configuration or discovery does not list it.
     step: Start it if it is down.
-  quorum-lost.first: >-
-    Run `nomad operator raft list-peers -stale` with a management token to list the voters, and bring the missing ones back with their data
-    and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+  quorum-lost.first:
+    brief: Bring the missing voters back with their data and addresses. `quorumwatch status {cluster}` lists them.
+    step: >-
+      Run `nomad operator raft list-peers -stale` with a management token to list the voters, and bring the missing ones back with their data
+      and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
 
 headlines:
   broker-paused: the evaluation broker {is} paused

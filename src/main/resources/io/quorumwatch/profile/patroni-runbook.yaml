@@ -21,38 +21,51 @@ causes:
     data-at-risk: true
     before: watcher-cut-off
     # Fencing must not wait for restart advice, so it declares no restart.
-    remedy: &split >-
-      Run `patronictl list` to see which node holds the leader lock. If you need the writes that only the other primary accepted, dump them
-      first. Stop the other primary there with
-      `curl -fsS -m 5 LOCK_HOLDER_API/primary && pg_ctl stop -m fast -D DATA_DIR`, and copy its data directory: once it is not paused, Patroni
-      rewinds it, which discards the writes that only it accepted. If it then does not stream, see `patronictl reinit --help`.
+    remedy:
+      brief: &split-brain-brief >-
+        Keep clients away from the primary that lacks the leader lock (`patronictl list`). Then stop it with the full procedure: its own
+        writes are lost unless you save them.
+      step: &split >-
+        Run `patronictl list` to see which node holds the leader lock. If you need the writes that only the other primary accepted, dump them
+        first. Stop the other primary there with
+        `curl -fsS -m 5 LOCK_HOLDER_API/primary && pg_ctl stop -m fast -D DATA_DIR`, and copy its data directory: once it is not paused, Patroni
+        rewinds it, which discards the writes that only it accepted. If it then does not stream, see `patronictl reinit --help`.
   disk-full:
     summary: The primary rejects writes for lack of space.
     proof: PostgreSQL's error in the write check.
     explains: [no-serving-member, member-not-serving]
-    remedy: "{detail.error} Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete files in pg_wal."
+    remedy:
+      brief: Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete files in pg_wal.
+      step: "{detail.error} Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete files in pg_wal."
   promotion-stuck:
     summary: A node holds the leader lock, but PostgreSQL does not leave recovery.
     when: [promotion-stuck]
     explains: [postgres-stopped, replica-not-streaming, connectivity, leadership, progress]
     before: member-stopped
-    remedy: >-
-      Run `ps -ef --forest` on {host}, and read the Patroni and PostgreSQL logs of {member}. Wait if it is replaying WAL, and end any
-      long query that blocks the replay. If its `restore_command` hangs, repair the archive or end that command. If Patroni's
-      `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl.
+    remedy:
+      brief: Read the Patroni and PostgreSQL logs of {member} to see what blocks it. Do not promote another node with pg_ctl.
+      step: >-
+        Run `ps -ef --forest` on {host}, and read the Patroni and PostgreSQL logs of {member}. Wait if it is replaying WAL, and end any
+        long query that blocks the replay. If its `restore_command` hangs, repair the archive or end that command. If Patroni's
+        `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl.
   dcs-unreachable:
     summary: Patroni cannot reach the distributed configuration store (DCS). No replica is promoted, and without failsafe mode the primary demotes itself.
     when: [dcs-unreachable]
     explains: [postgres-stopped, replica-not-streaming, crash-loop, quorum-lost, quorum-margin, leadership, progress]
-    remedy: >-
-      Check the DCS ({parameter.dcs}) and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
-      is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
-      a node with pg_ctl, because that can give two primaries.
+    remedy:
+      brief: Check the DCS ({parameter.dcs}) and the network path to it from {host}. Do not stop or promote any node.
+      step: >-
+        Check the DCS ({parameter.dcs}) and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
+        is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
+        a node with pg_ctl, because that can give two primaries.
   postgres-stopped:
     summary: Patroni is running on a node, but PostgreSQL is not.
     when: [postgres-stopped]
     explains: [crash-loop, connectivity, leadership, progress]
     remedy:
+      brief: >-
+        Read the Patroni and PostgreSQL logs on {host}, check its free space (`df`), and see whether `patronictl list` shows maintenance
+        mode.
       check: >-
         Run `patronictl list` to see the state of {member}. Unless it is being created, read the Patroni and PostgreSQL logs on {host} and check
         the free space with `df`. If the list says "Maintenance mode: on", the cluster is paused, and Patroni neither starts PostgreSQL nor fails over.
@@ -64,6 +77,9 @@ causes:
     before: network-partition
     remedy:
       - if: [member.replica-not-streaming, healthy-majority]
+        brief: &timeline-outdated-brief >-
+          Search the PostgreSQL log of {member} for "forked off". If it is there, {member} has writes that the primary lost, so copy its
+          data before any repair.
         backup:
           - &forked >-
             {member} is on timeline {detail.timeline}, and the primary on {detail.primary_timeline}. Search its PostgreSQL log for "forked off" and
@@ -72,7 +88,8 @@ causes:
         destructive: >-
           Then set `postgresql.use_pg_rewind` with `patronictl edit-config`, if the cluster has wal_log_hints or data checksums. Otherwise rebuild
           {member} with `patronictl reinit SCOPE {member}`.
-      - check: *forked
+      - brief: *timeline-outdated-brief
+        check: *forked
         step: With one, it needs a rewind or a rebuild, which discards the writes that only it has. Keep its data until the primary is healthy.
   replica-not-streaming:
     summary: A replica or standby leader has no replication connection to its primary.
@@ -81,6 +98,7 @@ causes:
     explains: [partition, bond-missing, bond-flapping, quorum-margin, progress]
     before: network-partition
     remedy:
+      brief: Read the PostgreSQL log of {member} to see why it does not stream.
       check: >-
         Read the PostgreSQL log of {member}. Check the PostgreSQL port, pg_hba.conf and the replication password of its source, which for a
         standby leader is `standby_cluster` in `patronictl show-config`. After a switchover, a replica with `recovery_min_apply_delay` streams
@@ -105,13 +123,19 @@ remedies:
   # Patroni stops responding for the whole of a normal shutdown, which looks the same as a freeze.
   member-frozen: &frozen
     - if: [split-brain-risk]
+      brief: &split-brain-risk-brief >-
+        Keep clients away from {member}, which may still accept writes, or power off {host}. Rejoining discards its newer writes, so copy
+        its data first.
       step: &fence >-
         {member} was the primary and may still accept writes. Keep clients away from it, or power off {host}, until it has rejoined as a
         replica.
-    - check: >-
+    - brief: Unless Patroni is being shut down on {host}, check that the host is up and read the end of its Patroni log.
+      check: >-
         If Patroni is being stopped on {host}, wait: it does not respond while it shuts down. Otherwise check that the host is up, and
         read the end of the Patroni log there.
-  split-brain-risk: *fence
+  split-brain-risk:
+    brief: *split-brain-risk-brief
+    step: *fence
   member-frozen.unconfirmed: *frozen
   member-frozen.unreachable: *frozen
   wrong-url: Set the URL of {member} (now {url}) to Patroni's REST API, which listens on `restapi.listen` (usually port 8008).
@@ -119,15 +143,23 @@ remedies:
     check: Check the network between the {detail.sides}, and from each node to the DCS.
     step: Patroni reconnects them by itself. Do not promote a node with pg_ctl, because that can give two primaries.
   # Fencing must not wait for restart advice, so it declares no restart.
-  split-brain-risk.note: >-
-    Patroni discards the former primary's newer writes when it rejoins, so copy the data directory first if you need them.
-    PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there with
-    `curl -fsS -m 5 NEW_PRIMARY_API/primary && pg_ctl stop -m fast -D DATA_DIR`, which does nothing unless the new primary holds the leader
-    lock.
-  leader-multiple.first: *split
-  leader-absent.first: >-
-    Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}). Otherwise read the Patroni logs of the replicas: none is promoted while the cluster is
-    paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
+  split-brain-risk.note:
+    brief: *split-brain-risk-brief
+    step: >-
+      Patroni discards the former primary's newer writes when it rejoins, so copy the data directory first if you need them.
+      PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there with
+      `curl -fsS -m 5 NEW_PRIMARY_API/primary && pg_ctl stop -m fast -D DATA_DIR`, which does nothing unless the new primary holds the leader
+      lock.
+  leader-multiple.first:
+    brief: *split-brain-brief
+    step: *split
+  leader-absent.first:
+    brief: >-
+      Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}); otherwise read in the replicas' Patroni logs why none is
+      promoted.
+    step: >-
+      Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}). Otherwise read the Patroni logs of the replicas: none is promoted while the cluster is
+      paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
   leader-absent.note: >-
     No replica is promoted unless the DCS ({parameter.dcs}) accepts writes, so check it first; for etcd, run `etcdctl alarm list`.
     If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it. Then run

@@ -11,9 +11,11 @@ causes:
     when: [audit-slow]
     explains: [audit-device-failing, requests-stuck, client-check-failing, member-not-serving, no-serving-member]
     before: disk-stalled
-    remedy: >-
-      Search the log of {member} for "audit" to find the device, and repair its destination: the collector and the network path for a
-      socket, or the volume for a file. Disabling the device would lose the salt of its hashes.
+    remedy:
+      brief: Search the log of {member} for "audit" to find the device, and repair its destination. Do not disable it.
+      step: >-
+        Search the log of {member} for "audit" to find the device, and repair its destination: the collector and the network path for a
+        socket, or the volume for a file. Disabling the device would lose the salt of its hashes.
   storage-failing:
     summary: Vault cannot use the storage backend that holds its data and elects its active node.
     when: [storage-failing]
@@ -31,18 +33,24 @@ causes:
     summary: A node rejects or redirects requests for its metrics, as it does with the default telemetry settings.
     proof: The response's status.
     explains: [member-down, watcher-blind]
-    remedy: &telemetry >-
-      Configure {member} with both `telemetry { disable_hostname = true, prometheus_retention_time = "24h" }` at the top level and
-      `telemetry { unauthenticated_metrics_access = true }` in its listener. A token is not enough, because a standby then redirects to the
-      leader. The settings apply at the next start, so change one node at a time, the leader last, and continue only when it is unsealed and
-      `vault operator raft autopilot state` shows every node healthy.
+    remedy:
+      brief: &metrics-disabled-brief Try {member} from a client. If clients work, allow unauthenticated metrics as the full procedure shows.
+      step: &telemetry >-
+        Configure {member} with both `telemetry { disable_hostname = true, prometheus_retention_time = "24h" }` at the top level and
+        `telemetry { unauthenticated_metrics_access = true }` in its listener. A token is not enough, because a standby then redirects to the
+        leader. The settings apply at the next start, so change one node at a time, the leader last, and continue only when it is unsealed and
+        `vault operator raft autopilot state` shows every node healthy.
 
 remedies:
   restart-warning: Have the unseal keys ready, unless the node has auto-unseal.
-  credentials-rejected: *telemetry
-  leader-stuck: >-
-    Read the end of the log of {member}. A step-down or seal waits for every running request and blocks new ones, so repair any auth or
-    secrets backend that hangs, such as a directory or a database. Otherwise check its storage and audit devices. Do not restart the standbys.
+  credentials-rejected:
+    brief: *metrics-disabled-brief
+    step: *telemetry
+  leader-stuck:
+    brief: Read the end of the log of {member} to find the backend that hangs. Do not restart the standbys.
+    step: >-
+      Read the end of the log of {member}. A step-down or seal waits for every running request and blocks new ones, so repair any auth or
+      secrets backend that hangs, such as a directory or a database. Otherwise check its storage and audit devices. Do not restart the standbys.
   member-frozen:
     - &backend
       if: [detail.elected_externally=true]
@@ -52,13 +60,16 @@ remedies:
       step: "Do not restart Vault until the backend responds: it could not be unsealed."
     - {check: "{process-state}.", step: "If it does not resume, {restart}."}
   member-frozen.unconfirmed: [*backend, {check: "{process-state}.", step: "Do not restart it while its peers still have {term:links} to it."}]
-  scrapes-rate-limited: >-
-    A rate limit quota rejects the agent's requests to {member}, which may still serve other clients. Add sys/metrics and sys/leader to
-    `rate_limit_exempt_paths` in sys/quotas/config. A write replaces all of its settings, so run `vault read sys/quotas/config` first and
-    write back every value that it shows. Stop if the read fails.
+  scrapes-rate-limited:
+    brief: Exempt sys/metrics and sys/leader from the rate limit quota with the full procedure, which preserves its other settings.
+    step: >-
+      A rate limit quota rejects the agent's requests to {member}, which may still serve other clients. Add sys/metrics and sys/leader to
+      `rate_limit_exempt_paths` in sys/quotas/config. A write replaces all of its settings, so run `vault read sys/quotas/config` first and
+      write back every value that it shows. Stop if the read fails.
   node-removed:
     - if: [member.node-removed, healthy-majority]
       restarts: member
+      brief: &node-removed-brief Find out whether the removal of {member} was intended. If not, keep its data and follow the full procedure.
       backup:
         - &retired "{member} was removed and cannot be unsealed. If that was intended, stop it and take it out of the agent's configuration."
         - >-
@@ -70,10 +81,12 @@ remedies:
           Unless it has `retry_join`, run `vault operator raft join LEADER_API_ADDRESS` with `VAULT_ADDR` set to {member}. If it has joined,
           unseal it, and change no other node until `vault operator raft autopilot state` shows it as a healthy voter.
         - &no-init Do not run `vault operator init`, which would create a second cluster.
-    - step: [*retired, "Otherwise keep its data, and wait until a majority of the other nodes is healthy before you bring it back."]
+    - brief: *node-removed-brief
+      step: [*retired, "Otherwise keep its data, and wait until a majority of the other nodes is healthy before you bring it back."]
   node-removed.first: *retired
   node-uninitialized:
     - if: [healthy-majority]
+      brief: Check that the data volume of {member} is mounted. Do not run `vault operator init`, which would create a second cluster.
       step:
         - Check that the data volume of {member} is mounted at the `path` of its Raft storage, and continue only if it is.
         - *join
@@ -85,6 +98,7 @@ remedies:
   node-uninitialized.first: *first
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
+      brief: Check the network between the {detail.sides}, and the disk of {member} (`df`).
       check:
         - &sides >-
           Check the network between the {detail.sides} on the port of `cluster_addr`, by default 8201.
@@ -92,18 +106,21 @@ remedies:
         - In OpenBao and before Vault 1.19, so does a removed node, which `vault operator raft list-peers` no longer shows.
       step: &majority Do not restart nodes on the majority side.
     - {if: [detail.majority=true], check: *sides, step: *majority}
-    - check:
+    - brief: Check the network between the {detail.sides}, and then every disk (`df`).
+      check:
         - *sides
         - "If they are connected, check every disk (`df`): a leader that cannot write steps down."
       step: Do not restart any node, because that does not reconnect them.
   member-stopped:
     - if: [detail.needed]
+      brief: Start and unseal {detail.needed_with_hosts}.
       step:
         - Start and unseal {detail.needed} to restore quorum.
         - &start "{start}, then run `vault operator unseal` against it, unless it has auto-unseal."
     - *start
     - check: Check whether {member} is running on {host}, and listens at {url}.
   member-not-rejoined:
+    brief: Compare the address of {member} in `vault operator raft list-peers` with its `cluster_addr`, and check that {leader-name} reaches it.
     check: >-
       Compare the address of {member} in `vault operator raft list-peers` with its `cluster_addr`: Raft keeps the address that a node joined
       with, and the node must be reachable there. If they agree, check that {leader-name} can connect to that port, and read the log of
@@ -114,9 +131,11 @@ remedies:
       Find {detail.id} with `vault operator raft list-peers`, and check whether it runs and why the agent's configuration or discovery does
       not list it.
     step: Start and unseal it if it is down.
-  quorum-lost.first: >-
-    Run `vault status` against each node, then start and unseal the missing ones with their data. Recovery with peers.json can lose writes,
-    so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+  quorum-lost.first:
+    brief: Run `vault status` against each node, then start and unseal the missing ones with their data.
+    step: >-
+      Run `vault status` against each node, then start and unseal the missing ones with their data. Recovery with peers.json can lose writes,
+      so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
 
 headlines:
   metrics-disabled: "{subjects} {is} refusing requests for metrics"

@@ -18,9 +18,11 @@ causes:
     explains: [crash-loop, member-down, clients-missing, rounds]
     before: member-stopped
     remedy:
-      - >-
-        {exit-log}. The usual reason is more concurrent clients than its stream buffer holds (1024 by default). Split the publishers over
-        several instances, each with its own ZIPNET_INSTANCE, or have zipnet-node built with a larger `with_buffer_size`.
+      - brief: >-
+          {exit-log}.
+        step: >-
+          {exit-log}. The usual reason is more concurrent clients than its stream buffer holds (1024 by default). Split the publishers over
+          several instances, each with its own ZIPNET_INSTANCE, or have zipnet-node built with a larger `with_buffer_size`.
       - check: "{exit-log}."
   aggregator-stopped:
     summary: The aggregator's port refuses connections.
@@ -42,6 +44,7 @@ causes:
     before: election-unsettled
     remedy:
       - restarts: any
+        brief: Start clients or cover traffic. If enough are running, check that they reach the aggregator.
         step: >-
           Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS (now {parameter.min-participants}). It is part of the state
           machine's signature, so every server needs the same value: servers with different values do not bond, and no round finalizes until
@@ -53,6 +56,7 @@ causes:
     proof: More monitored clients run than the registry holds, or the aggregator has logged a registration that it lacks.
     explains: [clients-missing, commit-frozen, rounds]
     remedy:
+      brief: Check that every client can reach the aggregator (ZIPNET_BOOTSTRAP or universe discovery).
       check: >-
         Check that every client can reach the aggregator (ZIPNET_BOOTSTRAP or universe discovery), then wait one gossip cycle, about 15 s.
         The aggregator should log "registering client bundle" for each client.
@@ -62,6 +66,7 @@ causes:
     explains: [server-registry-incomplete, commit-frozen, rounds]
     remedy:
       restarts: any
+      brief: Find in the servers' logs which one has not published its bundle, then follow the full procedure.
       step: >-
         Restart the server whose bundle is missing; it publishes the bundle at startup. The metrics do not identify it, so if the logs do not
         either, restart the servers one at a time until zipnet_server_registry_size equals the committee size, each only when the
@@ -88,6 +93,7 @@ causes:
     likelihood: likely
     explains: [clients-missing, traffic-outside-baseline]
     remedy:
+      brief: Check that the publishers are running, log "sealed envelope" and reach the aggregator.
       check: >-
         Check the publishers: that they are running, log "sealed envelope" and reach the aggregator. To count the registered clients,
         {metric:zipnet_client_registry_size}. If the lower level is intended, the warning ends by itself within 30 minutes.
@@ -99,6 +105,9 @@ causes:
     before: wrong-group
     remedy:
       restarts: named
+      brief: >-
+        Find out whether the change of settings was intended, then finish or undo it with the full procedure. No round finalizes until all
+        servers agree.
       step: >-
         If the change was a mistake, restore the former settings on the servers that have restarted (committee secret, universe, heartbeat,
         instance and minimum), and leave the others running.
@@ -139,6 +148,7 @@ causes:
 
 remedies:
   client-bundles-not-replicated.registered:
+    brief: Check the connection from {member} to the servers (ZIPNET_BOOTSTRAP or universe discovery).
     check: >-
       {member} registers clients, but their bundles do not reach the committee. Check its connection to the servers (ZIPNET_BOOTSTRAP or
       universe discovery), then wait one gossip cycle, about 15 s.
@@ -148,8 +158,11 @@ remedies:
     check: >-
       {member} forwards aggregates, but the leader submits none. Check the network between {member} and {leader-name}, and that the
       aggregates have participants.
-  aggregate-missing.clients-active: >-
-    Clients are sending, but no aggregate is forwarded. {log:forwarded aggregate|error|panicked}, then {restart}.
+  aggregate-missing.clients-active:
+    brief: >-
+      {log:forwarded aggregate|error|panicked}.
+    step: >-
+      Clients are sending, but no aggregate is forwarded. {log:forwarded aggregate|error|panicked}, then {restart}.
   aggregate-missing.clients-idle: >-
     No monitored client is sealing envelopes. Start clients or cover traffic. If other clients are sending, {log:forwarded
     aggregate|error|panicked}.
@@ -157,11 +170,13 @@ remedies:
   unknown.late-member: >-
     {log:submitted partial|partial|error|panicked}.
   universe-discovery-slow:
+    brief: &universe-discovery-slow-brief Check the relays and the DHT (pkarr, Mainline).
     check: Treat {detail.clusters} as one incident. Check the relays and the DHT (pkarr, Mainline).
     step: >-
       To work around them, set ZIPNET_BOOTSTRAP to a known peer id on every other node, use mDNS on a LAN, or run a dedicated bootstrap node
       at a fixed public address.
   discovery-slow:
+    brief: *universe-discovery-slow-brief
     check: Check the relays and the DHT (pkarr, Mainline).
     step: >-
       To work around them, set ZIPNET_BOOTSTRAP to a known peer id on every other node, use mDNS on a LAN, or run a dedicated bootstrap node

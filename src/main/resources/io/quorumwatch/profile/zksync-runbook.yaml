@@ -22,14 +22,18 @@ causes:
     before: member-stopped
     remedy:
       - if: [detail.says]
+        brief: &crash-loop-brief >-
+          {exit-log}. Keep its database and RocksDB directories.
         step: "{member} reported: {detail.says}. To find out why it keeps exiting, {exit-log}. Keep its database and RocksDB directories."
-      - "To find out why {member} keeps exiting, {exit-log}. Keep its database and RocksDB directories."
+      - brief: *crash-loop-brief
+        step: "To find out why {member} keeps exiting, {exit-log}. Keep its database and RocksDB directories."
   member-unready:
     summary: "A component of the node is not running."
     when: [member-unready]
     explains: [chain-unavailable, component-stalled, sync-behind, leadership]
     remedy:
       - if: [detail.says]
+        brief: Search the log of {member} for the component that is not ready. `curl -s {url}` shows its details.
         step: >-
           {member} reports: {detail.says}. Search its log for those components, and check what they depend on, such as Postgres for the
           database. `curl -s {url}` shows their details.
@@ -50,18 +54,22 @@ causes:
     summary: "The main node cannot be reached, or does not respond in time."
     when: [main-node-unreachable]
     explains: [chain-unavailable, sync-behind, component-stalled, blocks-stopped, block-too-old, member-unstable]
-    remedy: >-
-      Call eth_blockNumber on the main node's URL from {host}, then from another network. If both fail or take over 3 s, check the main node or
-      contact the chain's operator. Otherwise check DNS, firewalls and rate limits on {host}. Restarting {member} does not help.
+    remedy:
+      brief: Call eth_blockNumber on the main node from {host}, then from another network. Restarting {member} does not help.
+      step: >-
+        Call eth_blockNumber on the main node's URL from {host}, then from another network. If both fail or take over 3 s, check the main node or
+        contact the chain's operator. Otherwise check DNS, firewalls and rate limits on {host}. Restarting {member} does not help.
   blocks-stopped:
     summary: "The chain produces no blocks."
     when: [blocks-stopped, block-too-old]
     proven-by: [blocks-stopped, block-too-old]
     likelihood: likely
     scope: cluster
-    remedy: >-
-      Check whether transactions are waiting: the sequencer seals no empty blocks. If they are, search the main node's log for state_keeper and
-      check its Postgres, or contact the chain's operator. If the chain is often idle, raise busy-blocks or the limit of block-too-old.
+    remedy:
+      brief: Check whether transactions are waiting. If so, search the main node's log for state_keeper, or contact the chain's operator.
+      step: >-
+        Check whether transactions are waiting: the sequencer seals no empty blocks. If they are, search the main node's log for state_keeper and
+        check its Postgres, or contact the chain's operator. If the chain is often idle, raise busy-blocks or the limit of block-too-old.
   sync-behind:
     summary: "The node receives or applies blocks more slowly than the chain produces them."
     when: [sync-behind]

@@ -10,9 +10,12 @@ causes:
     # Fencing must not wait for restart advice, so it declares no restart.
     remedy: &split
       - if: [healthy-majority]
+        brief: &split-brain-brief >-
+          Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
         backup: &fence Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
         destructive: Restore the `server.N` lines in its zoo.cfg, move its version-2 directories aside and start it.
-      - step:
+      - brief: *split-brain-brief
+        step:
           - *fence
           - Restore the `server.N` lines in its zoo.cfg, but leave it stopped until the other servers are healthy.
           - If all ran standalone, choose whose data to keep, and start every server on new directories with its own myid and a copy of that data.
@@ -22,9 +25,11 @@ causes:
     summary: The data of a server differs from the leader's.
     when: [digest-mismatch]
     data-at-risk: true
-    remedy: >-
-      Move clients away from {member}, and keep a copy of dataDir and dataLogDir of every server. Then compare /commands/hash on their
-      AdminServers: it lists recent digests by zxid, and the server that differs from the majority is the damaged one.
+    remedy:
+      brief: Move clients away from {member}, and keep a copy of dataDir and dataLogDir of every server.
+      step: >-
+        Move clients away from {member}, and keep a copy of dataDir and dataLogDir of every server. Then compare /commands/hash on their
+        AdminServers: it lists recent digests by zxid, and the server that differs from the majority is the damaged one.
 
 remedies:
   split-brain.stopped: *split
@@ -33,6 +38,7 @@ remedies:
     not speak HTTP.
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
+      brief: Check the network between the {detail.sides}, and the disk of {member} (`df`).
       check:
         - &sides >-
           Check the network between the {detail.sides}: both ports of each `server.N` line in zoo.cfg, usually 2888 and 3888. If they
@@ -40,12 +46,14 @@ remedies:
         - Also check the disk of {member} (`df`, `iostat -x 1 5`), because the leader drops a follower that does not confirm writes in time.
       step: &majority Do not restart servers on the majority side.
     - {if: [detail.majority=true], check: *sides, step: *majority}
-    - check:
+    - brief: Check the network between the {detail.sides}, and then every disk (`df`).
+      check:
         - *sides
         - "If they are connected, check every transaction log disk with `df`, because a leader that cannot write steps down."
       step: Do not restart any server, because that does not reconnect them.
   member-stopped:
     - if: [detail.needed]
+      brief: Start {detail.needed_with_hosts}.
       step: Start {detail.needed} to restore quorum. {start}.
     - if: [detail.voter=false]
       step: >-
@@ -62,6 +70,7 @@ remedies:
     check: "{process-state}. A long garbage collection or swapping also stops a server, so check `vmstat 1`."
     step: If it does not resume, {restart}.
   member-not-rejoined:
+    brief: Check that {member} and the other servers reach each other's election and quorum ports, usually 3888 and 2888.
     check: >-
       Check that new connections pass between {member} and the other servers on the election port and the quorum port, usually 3888 and
       2888, and that its `server.N` line has its present address everywhere. If so, read its log: it may be loading a snapshot.

@@ -988,6 +988,13 @@ components:
               explains: {type: array, items: {type: string}, description: The conditions of the incident that this cause explains.}
               recovered: {type: boolean, description: Whether the fault has ended and its member has served again.}
               headline: {type: [string, "null"], description: 'The cause as part of a sentence, such as "etcd-2 has stopped".'}
+              first_step:
+                type: object
+                description: The first safe action, which messages show instead of the whole step. Absent if they show all of it.
+                properties:
+                  text: {type: string}
+                  restarts: {type: boolean, description: Whether the text orders a restart.}
+                  restores: {type: boolean, description: Whether it starts the members that the service lacks.}
               disruptive: {type: boolean, description: "Whether the next step stops a member that serves, or can lose data."}
               alternative: {type: boolean, description: Whether it is only another possible explanation.}
               restarts: {type: array, items: {type: string}, description: "The members that the next step restarts, or lets the reader choose from."}

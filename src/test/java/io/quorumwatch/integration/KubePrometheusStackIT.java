@@ -170,6 +170,10 @@ class KubePrometheusStackIT {
         ObjectNode values = manualBlock("inhibit_rules:").withObject("/alertmanager/config");
         config.withObject("/route").setAll((ObjectNode) values.remove("route"));
         config.setAll(values);
+        config.putArray("templates")
+                .add(Path.of("conf/alertmanager/quorumwatch.tmpl")
+                        .toAbsolutePath()
+                        .toString());
         Scope scope = Scope.of(ConfigLoader.parse(
                 "clusters: [{name: kv, profile: etcd, members: ['127.0.0.1:1']}]\nnotify: " + notify,
                 Path.of("test.yaml"),

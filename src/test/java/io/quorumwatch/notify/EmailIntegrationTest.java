@@ -4,8 +4,10 @@ import static io.quorumwatch.notify.ExampleAlerts.CONTEXT;
 import static io.quorumwatch.notify.ExampleAlerts.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.Integration.Occasion;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.mail.MailMessage;
@@ -59,6 +61,33 @@ class EmailIntegrationTest {
         assertThat(mails)
                 .extracting(mail -> mail.getHeaders().get("Message-ID"))
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void anOutageStartsANewThread() throws InvalidConfigException {
+        Alert outage =
+                Alert.assumed(CONTEXT, Channel.ON_CALL, alert.content().withOutage(Outage.starting(NOW, true)), NOW);
+
+        assertThat(mail("a", outage, Occasion.UPDATE, 0).getHeaders().get("References"))
+                .isNotEqualTo(mail("a", alert, Occasion.FIRST, 0).getHeaders().get("References"));
+    }
+
+    @Test
+    void theTitleIsTheSubjectAndTheHeading() throws InvalidConfigException {
+        MailMessage mail = mail("a", alert, Occasion.FIRST, 0);
+
+        assertThat(mail.getSubject()).isEqualTo("[Firing (page)] kv: member-down (m0)");
+        assertThat(mail.getHtml()).contains(">kv: member-down (m0)</h2>");
+    }
+
+    @Test
+    void commandsAreCode() {
+        String command = "journalctl -u etcd --since today --no-pager --output cat | grep $HOSTNAME";
+        Message message = new Message("kv is down", List.of(), "Run `df`, then `" + command + "`.", "");
+
+        assertThat(new MailBody(new MessageText("Firing (page)", message, "", "", "")).html())
+                .contains(">df</code>,", ">" + command + "</pre>")
+                .doesNotContain("`");
     }
 
     @Test

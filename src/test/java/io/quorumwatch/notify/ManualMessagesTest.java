@@ -29,6 +29,7 @@ class ManualMessagesTest {
         }
         world.advance(5);
 
+        ManualBlocks.assertCurrent("../../README.md", "slack-page", quote(page(world.slack)));
         ManualBlocks.assertCurrent("alerting.md", "slack-page", quote(page(world.slack)));
         ManualBlocks.assertCurrent("alerting.md", "slack-resolution", quote(world.slack.last()));
         ManualBlocks.assertCurrentCode(

@@ -70,9 +70,16 @@ public final class MessagePromises {
                 check(message, details.getString("summary") + " " + details.getString("symptoms", ""));
             }
         }
-        world.slack.messages.forEach(
-                message -> check(message, message.json().getString("text").split(": ", 2)[1]));
+        world.slack.messages.forEach(message -> check(message, statement(message)));
         return world.webhook.messages.stream().map(MessagePromises::incident).toList();
+    }
+
+    /** The title and the facts of a Slack message. */
+    private static String statement(Message slack) {
+        JsonObject second =
+                slack.json().getJsonArray("blocks").getJsonObject(1).getJsonObject("text", JsonObject.of("text", ""));
+        String facts = second.getString("text");
+        return slack.json().getString("text").split(": ", 2)[1] + (facts.startsWith("Next: ") ? "" : ". " + facts);
     }
 
     private void check(Message message, String text) {

@@ -178,7 +178,7 @@ final class ModelReceiver {
                             : severity(payload.getString("severity").replace("error", "page")),
                     json);
         }
-        Matcher header = Pattern.compile("\\w+(?: \\((\\w+)\\))?: (.*)")
+        Matcher header = Pattern.compile("\\w+(?: \\((\\w+)\\))?: ([^ :]+).*")
                 .matcher(json.getJsonArray("blocks")
                         .getJsonObject(0)
                         .getJsonObject("text")

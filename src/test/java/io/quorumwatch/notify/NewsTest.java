@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Likelihood;
@@ -30,6 +31,7 @@ class NewsTest {
     private final Instant openedAt = world.time.wall();
     private Durations durations = Durations.ZERO;
     private boolean certificateExpires;
+    private List<IncidentFact> facts = List.of();
 
     @Test
     void anOutageTakesFourMessages() {
@@ -57,6 +59,33 @@ class NewsTest {
         assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv resolved");
         assertThat(world.webhook.last().json().getJsonObject("durations").getLong("down_ms"))
                 .isEqualTo(185_000);
+    }
+
+    @Test
+    void aDoubtThatBecomesAnOutageIsSentAtOnceWithOnlyWhatChanged() {
+        publish(Severity.PAGE, Service.UNKNOWN, "m1", "m2");
+        world.advance(5);
+        publish(Severity.PAGE, Service.NOT_SERVING, "m1", "m2");
+        world.advance(1);
+
+        assertThat(world.slack.messages.get(0).json().encode()).contains("no quorum", "Start it.");
+        assertThat(world.slack.last().json().encode())
+                .contains("Updated (page): kv is down", "The step is unchanged.")
+                .doesNotContain("no quorum");
+    }
+
+    @Test
+    void aStarvedAgentSendsOneMessageForASteadyOutage() {
+        for (int round = 0; round < 3; round++) {
+            facts = List.of();
+            publish(Severity.PAGE, Service.NOT_SERVING, "m1", "m2");
+            world.advance(40);
+            facts = List.of(IncidentFact.of(IncidentFact.Kind.AGENT_OVERLOADED, List.of()));
+            publish(Severity.PAGE, Service.UNKNOWN, "m0", "m1", "m2");
+            world.advance(200);
+        }
+
+        assertThat(world.slack.news()).containsExactly("kv page");
     }
 
     @Test
@@ -201,7 +230,8 @@ class NewsTest {
                 causes,
                 null,
                 impact,
-                durations));
+                durations,
+                facts));
     }
 
     private static RankedCause cause(

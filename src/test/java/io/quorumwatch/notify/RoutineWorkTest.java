@@ -76,6 +76,18 @@ class RoutineWorkTest {
     }
 
     @Test
+    void aPackageRestartAndARebootAreRoutineButAThirdAbsenceIsNot() {
+        for (String member : MEMBERS) {
+            crash(member);
+            crash(member);
+        }
+        assertThat(world.slack.news()).isEmpty();
+
+        crash("m2");
+        assertThat(world.slack.news()).containsExactly("kv warning", "kv resolved");
+    }
+
+    @Test
     void aSymptomThatOutlastsTheAbsenceGetsTheSameGrace() {
         absent("m0", "member-stopped", Service.SERVING);
         world.advance(100);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.config.template.BodyTemplate;
+import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.testing.Seeds;
 import java.net.URI;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class TemplateIntegrationTest {
 
     static final List<String> PRESETS = BodyTemplate.PRESETS;
+    private static final String CODE_SPAN = "`[\\w./:-]+`";
     private static final String LINK = "https://watch.test/#/incidents/kv-1";
     private static final List<String> MARKUP = List.of(
             "@everyone",
@@ -61,7 +63,12 @@ class TemplateIntegrationTest {
         return integration.render(
                 alert,
                 new MessageText(
-                        "Firing (page)", foreign, "n".repeat(110), foreign, foreign, foreign, foreign, LINK, LINK));
+                        "Firing (page)",
+                        new Message(foreign, List.of(foreign), foreign, "n".repeat(110)),
+                        foreign,
+                        LINK,
+                        LINK),
+                Map.of("summary", foreign));
     }
 
     @ParameterizedTest
@@ -89,7 +96,7 @@ class TemplateIntegrationTest {
                 assertThat(json.findParents("type"))
                         .filteredOn(element -> element.path("type").asText().equals("TextBlock"))
                         .extracting(element -> element.path("text").asText())
-                        .containsExactly("Firing (page): kv", "Next step");
+                        .containsExactly("Next");
             }
             case "discord" -> {
                 String content = json.path("content").asText();
@@ -107,14 +114,15 @@ class TemplateIntegrationTest {
                 assertThat(text.replaceAll("<[^>]*>", "").replaceAll("&\\w+;", "&"))
                         .hasSizeLessThan(4096);
                 assertNoMarkup(text.replaceFirst("<pre>[^<>]*</pre>", "")
-                        .replaceAll("<b>(Firing \\(page\\): kv|Next step)</b>|(Incident|Runbook): " + LINK, "")
-                        .replaceFirst("<i>([^<]*)</i>$", "$1"));
+                        .replaceAll("<code>[\\w./:-]+</code>|<b>Next</b>|(Incident|Runbook): " + LINK, "")
+                        .replaceFirst("^<b>([^<]*)</b>", "$1"));
             }
             case "google-chat" -> {
                 assertThat(body.getBytes(UTF_8).length).isLessThan(32_000);
-                assertNoMarkup(text.replaceAll("^\\*Firing \\(page\\): kv\\*|<" + LINK + "\\|[\\w ]+>", ""));
+                assertNoMarkup(text.replaceFirst("^\\*([^*]*)\\*", "$1")
+                        .replaceAll(CODE_SPAN + "|<" + LINK + "\\|[\\w ]+>", ""));
                 assertThat(json.path("cardsV2").findValuesAsText("text"))
-                        .hasSize(4)
+                        .hasSize(3)
                         .noneMatch(each -> each.replace("<br>", "").contains("<"));
             }
             case "ntfy" -> {
@@ -131,10 +139,8 @@ class TemplateIntegrationTest {
     /** The code block ends at the first three backticks, wherever they are. */
     private static String withoutOwnMarkdown(String text) {
         return text.replaceFirst("(?s)```.*?```", "")
-                .replaceAll(
-                        "\\*\\*(Firing \\(page\\): kv|Next step|Symptoms:|Evidence:)\\*\\*|\\[[\\w ]+]\\(<?" + LINK
-                                + ">?\\)",
-                        "");
+                .replaceFirst("^\\*\\*([^*]*)\\*\\*", "$1")
+                .replaceAll(CODE_SPAN + "|\\*\\*Next\\*\\*|\\[[\\w ]+]\\(<?" + LINK + ">?\\)", "");
     }
 
     private static void assertNoMarkup(String text) {
@@ -145,12 +151,31 @@ class TemplateIntegrationTest {
     @FieldSource("PRESETS")
     void aStepKeepsItsCommandsAndLines(String preset) throws Exception {
         String command = "1. Run `etcdctl --endpoints=https://m0.test:2379 member list | grep _m0`";
-        MessageText text =
-                new MessageText("Firing (page)", "kv is down.", "", command + "\n2. Start m0.", "", "", "kv-1", "", "");
+        MessageText text = new MessageText(
+                "Firing (page)", new Message("kv is down", List.of(), command + "\n2. Start m0.", ""), "kv-1", "", "");
 
-        String body = integration(BodyTemplate.preset(preset)).render(alert, text);
+        String body = integration(BodyTemplate.preset(preset)).render(alert, text, Map.of());
 
         assertThat(body).contains(command).containsPattern("_m0`(\\\\n|<br>|\"}]},\\s+\\{.*\")2\\. Start m0\\.");
+    }
+
+    @ParameterizedTest
+    @FieldSource("PRESETS")
+    void namesAndAddressesCanBePasted(String preset) throws Exception {
+        Message message =
+                new Message("kv is down: etcd-1.example.org has stopped", List.of("See 10.0.0.1:2379."), "", "");
+
+        String body = preset(preset).render(alert, new MessageText("Firing (page)", message, "kv-1", "", ""), Map.of());
+
+        assertThat(body).contains("kv is down: ", "etcd-1.example.org", "10.0.0.1:2379");
+    }
+
+    @Test
+    void releasedVariablesKeepTheirValues() throws Exception {
+        String body = integration("[\"{{title}}|{{next}}|{{evidence}}\"]")
+                .render(alert, Integration.Occasion.FIRST, ExampleAlerts.CONTEXT, ExampleAlerts.NOW);
+
+        assertThat(body).contains("Firing (page): kv|Start m0.|refused");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.List;
  * @param unless preconditions of which none may be observed
  * @param template the text; for a destructive step it starts with the backup
  * @param check the start of the text that only says what to check, which is all that a guess gets; empty if it has none
+ * @param brief the first safe action, which a message shows instead of the text; empty if none is declared
  */
 public record Remedy(
         List<String> requires,
@@ -16,7 +17,8 @@ public record Remedy(
         String template,
         boolean destructive,
         Restarts restarts,
-        String check) {
+        String check,
+        String brief) {
 
     /** Precondition: a majority of the voters, not counting this member, is healthy and holds the data. */
     public static final String HEALTHY_MAJORITY = "healthy-majority";
@@ -24,6 +26,16 @@ public record Remedy(
     public Remedy {
         requires = List.copyOf(requires);
         unless = List.copyOf(unless);
+    }
+
+    public Remedy(
+            List<String> requires,
+            List<String> unless,
+            String template,
+            boolean destructive,
+            Restarts restarts,
+            String check) {
+        this(requires, unless, template, destructive, restarts, check, "");
     }
 
     public Remedy(List<String> requires, List<String> unless, String template, boolean destructive, Restarts restarts) {
@@ -36,7 +48,19 @@ public record Remedy(
 
     /** This alternative without the part that changes or rules out anything. */
     public Remedy onlyCheck() {
-        return new Remedy(requires, unless, check, false, Restarts.NONE, check);
+        return new Remedy(requires, unless, check, false, Restarts.NONE, check, brief);
+    }
+
+    Remedy withBrief(String text) {
+        return new Remedy(requires, unless, template, destructive, restarts, check, text);
+    }
+
+    /** The part that a message shows: the brief, the check before a restart, or else all of it. A text is never cut. */
+    public Remedy firstStep() {
+        if (!brief.isEmpty()) {
+            return new Remedy(requires, unless, brief, false, Restarts.NONE.forStep(brief));
+        }
+        return check.isEmpty() || restarts == Restarts.NONE ? this : onlyCheck();
     }
 
     public boolean isConditional() {

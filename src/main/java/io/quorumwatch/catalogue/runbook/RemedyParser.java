@@ -29,10 +29,30 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
         if (!node.isMap()) {
             return plain(StepTemplate.read(node, catalogue.declaredLimits()));
         }
+        Remedy remedy = procedure(node);
+        if (!node.has("brief")) {
+            return remedy;
+        }
+        String brief = text(node.get("brief"));
+        boolean restarts = brief.contains("{restart}");
+        if (!remedy.check().isEmpty() && (restarts || brief.contains("{start}"))) {
+            throw node.get("brief")
+                    .invalid("a brief of a check that starts or restarts a member", "only what to check");
+        }
+        if (restarts && (remedy.destructive() || remedy.restarts() != Restarts.MEMBER)) {
+            throw node.get("brief")
+                    .invalid(
+                            "a restart that may not be safe as a first action",
+                            "{restart} only in the brief of a step with restarts: member that is not destructive");
+        }
+        return remedy.withBrief(brief);
+    }
+
+    private Remedy procedure(ProfileNode node) {
         List<String> requires = preconditions(node.get("if"));
         List<String> unless = preconditions(node.get("unless"));
         if (!node.has("destructive") && !node.has("backup")) {
-            node.allowOnly("if", "unless", "check", "step", "backup", "destructive", Restarts.KEY);
+            node.allowOnly("if", "unless", "brief", "check", "step", "backup", "destructive", Restarts.KEY);
             String check = check(node);
             if (!check.isEmpty() && !node.has("step")) {
                 return new Remedy(requires, unless, check, false, Restarts.NONE, check);
@@ -41,7 +61,7 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
             return new Remedy(
                     requires, unless, step, false, Restarts.declaredBy(node, fileDefault.forStep(step)), check);
         }
-        node.allowOnly("if", "unless", "intro", "backup", "destructive", Restarts.KEY);
+        node.allowOnly("if", "unless", "brief", "intro", "backup", "destructive", Restarts.KEY);
         if (requires.stream().allMatch(precondition -> precondition.startsWith("role="))) {
             throw node.invalid(
                     "destructive step without an observed precondition",

@@ -55,6 +55,11 @@ public final class StepTemplate {
         this.details = details;
     }
 
+    /** For example, "m0 on 10.0.0.1". A pod, or a member that is named after its host, has only its name. */
+    public static String nameWithHost(MemberConfig member) {
+        return member.name() + new MemberCommands(member).onHost();
+    }
+
     /** The text between the placeholders. */
     public static Stream<String> literals(String template) {
         return PLACEHOLDER.splitAsStream(template);

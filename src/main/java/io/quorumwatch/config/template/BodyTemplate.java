@@ -27,19 +27,23 @@ public final class BodyTemplate {
             List.of("discord", "google-chat", "mattermost", "ntfy", "teams", "telegram");
 
     /** The texts that every message has. */
-    public static final List<String> TEXTS = List.of("title", "cluster", "severity", "incident", "summary", "footer");
+    public static final List<String> TEXTS =
+            List.of("title", "cluster", "severity", "incident", "summary", "footer", "headline");
 
     /** The texts that can be empty. */
     public static final List<String> OPTIONAL_TEXTS =
-            List.of("note", "next", "symptoms", "evidence", "incident_url", "runbook_url");
+            List.of("note", "next", "symptoms", "evidence", "incident_url", "runbook_url", "facts", "step", "details");
 
     /** Each of these holds all texts again, escaped for one kind of field. */
-    public static final List<String> ESCAPINGS = List.of("plain", "html", "code");
+    public static final List<String> ESCAPINGS = List.of("plain", "html", "code", "markdown", "chat_html");
 
     /** The lines of {@code next} that are not blank, for a format in which a text cannot have line breaks. */
     public static final String NEXT_LINES = "next_lines";
 
-    /** The most items in {@link #NEXT_LINES}. */
+    /** The same for {@code step}. */
+    public static final String STEP_LINES = "step_lines";
+
+    /** The most items in a list of lines. */
     public static final int MAX_LINES = 30;
 
     /** The variables that a preset, or a copy of it, can do without. */

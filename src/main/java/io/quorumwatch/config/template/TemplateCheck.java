@@ -4,6 +4,7 @@ import static io.quorumwatch.config.template.BodyTemplate.ESCAPINGS;
 import static io.quorumwatch.config.template.BodyTemplate.FLAGS;
 import static io.quorumwatch.config.template.BodyTemplate.NEXT_LINES;
 import static io.quorumwatch.config.template.BodyTemplate.OPTIONAL_TEXTS;
+import static io.quorumwatch.config.template.BodyTemplate.STEP_LINES;
 import static io.quorumwatch.config.template.BodyTemplate.TEXTS;
 import static io.quorumwatch.config.template.BodyTemplate.VARIABLES;
 
@@ -38,7 +39,7 @@ record TemplateCheck(String name, String source, Map<String, String> variables) 
     private static final Pattern SYNTAX_ERROR = Pattern.compile("(?s)(.*?)(?: @ line (\\d{1,9}))?");
     private static final Pattern LINE_MARK = Pattern.compile("\0(\\d{1,9})\0");
     private static final String NAMES = Stream.of(
-                    TEXTS, OPTIONAL_TEXTS, FLAGS, ESCAPINGS, List.of(NEXT_LINES, VARIABLES))
+                    TEXTS, OPTIONAL_TEXTS, FLAGS, ESCAPINGS, List.of(NEXT_LINES, STEP_LINES, VARIABLES))
             .flatMap(List::stream)
             .collect(Collectors.joining(", "));
 
@@ -50,7 +51,11 @@ record TemplateCheck(String name, String source, Map<String, String> variables) 
         checkLimits();
         try {
             BodyTemplate template = new BodyTemplate(name, source, variables);
+            int unused = unusedTexts();
             for (int present = (1 << (OPTIONAL_TEXTS.size() + FLAGS.size())) - 1; present >= 0; present--) {
+                if ((present & unused) != 0) {
+                    continue;
+                }
                 Map<String, Object> message = sample(present);
                 if (firstInvalidLine(template.render(message)) > 0) {
                     throw invalidJson(message);
@@ -105,6 +110,14 @@ record TemplateCheck(String name, String source, Map<String, String> variables) 
         }
     }
 
+    /** The bits of the optional texts that the template does not mention, and that therefore need not vary. */
+    private int unusedTexts() {
+        return IntStream.range(0, OPTIONAL_TEXTS.size())
+                .filter(bit -> !source.contains(OPTIONAL_TEXTS.get(bit)))
+                .map(bit -> 1 << bit)
+                .sum();
+    }
+
     /** Each bit of {@code present} stands for one optional text or flag. */
     private static Map<String, Object> sample(int present) {
         Map<String, Object> texts = new HashMap<>();
@@ -114,6 +127,7 @@ record TemplateCheck(String name, String source, Map<String, String> variables) 
             texts.put(text, (present >> bit++ & 1) == 1 ? "text" : "");
         }
         texts.put(NEXT_LINES, "".equals(texts.get("next")) ? List.of() : List.of("text", "text", "text"));
+        texts.put(STEP_LINES, "".equals(texts.get("step")) ? List.of() : List.of("text", "text", "text"));
         Map<String, Object> message = new HashMap<>(texts);
         ESCAPINGS.forEach(escaping -> message.put(escaping, texts));
         for (String flag : FLAGS) {

@@ -51,7 +51,8 @@ record TemplateTag(String content, int start, int end) {
     /** The compiler also iterates over a map's {@code entrySet}. */
     boolean opensList() {
         return content.startsWith("#")
-                && List.of(BodyTemplate.NEXT_LINES, "entrySet").contains(lastName());
+                && List.of(BodyTemplate.NEXT_LINES, BodyTemplate.STEP_LINES, "entrySet")
+                        .contains(lastName());
     }
 
     /** The last part of a dotted name. */

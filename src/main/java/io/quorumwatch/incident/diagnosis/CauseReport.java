@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
@@ -34,6 +35,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the entries of one review into ranked causes, each with a next step that fits the present. */
 final class CauseReport {
@@ -43,17 +45,21 @@ final class CauseReport {
     private final CaseFile file;
     private final Instant now;
     private final StepRenderer renderer;
+    private final FirstSteps firstSteps;
     private final Map<String, List<List<String>>> restarts = new HashMap<>();
 
     /** Entries with the same key are reported as one cause with several subjects. */
     private record GroupKey(String cause, Likelihood likelihood, boolean proven, Phase phase, boolean voter) {}
 
-    private record NextStep(String text, boolean disruptive, List<String> restarts) {}
+    private record Procedure(String text, @Nullable FirstStep first) {}
+
+    private record NextStep(String text, @Nullable FirstStep first, boolean disruptive, List<String> restarts) {}
 
     CauseReport(CaseFile file, Instant now) {
         this.file = file;
         this.now = now;
         renderer = new StepRenderer(file, now);
+        firstSteps = new FirstSteps(file, now);
     }
 
     List<RankedCause> open(List<Entry> entries, List<Verdict> firing) {
@@ -62,7 +68,7 @@ final class CauseReport {
 
     private NextStep nextStep(List<Entry> group, List<Entry> all, List<Verdict> firing) {
         Candidate first = group.get(0).cause();
-        String text = first.phase() == Phase.ENDED ? afterRecovery(group, all, firing) : stepsWithNotes(group);
+        Procedure procedure = first.phase() == Phase.ENDED ? afterRecovery(group, all, firing) : stepsWithNotes(group);
         List<List<String>> recommended = renderer.takeRestarts();
         List<String> declared = renderer.takeDeclaredRestarts();
         boolean disruptive = renderer.takeDestructive()
@@ -70,9 +76,9 @@ final class CauseReport {
                 || recommended.stream()
                         .flatMap(List::stream)
                         .anyMatch(member -> file.state().serving(member, now).serves());
-        String next = (recommended.isEmpty() ? "" : restartWarning(first)) + text;
+        String next = (recommended.isEmpty() ? "" : restartWarning(first)) + procedure.text();
         restarts.computeIfAbsent(next, key -> new ArrayList<>()).addAll(recommended);
-        return new NextStep(next, disruptive, declared);
+        return new NextStep(next, procedure.first(), disruptive, declared);
     }
 
     /** Whether the whole step applies, and not only its checks: it follows from a present proof, or from an observation. */
@@ -95,11 +101,16 @@ final class CauseReport {
     }
 
     /** A note follows from its firing condition, whatever the cause. Without a proof it must not restart or destroy anything. */
-    private String stepsWithNotes(List<Entry> group) {
-        Set<String> texts = new LinkedHashSet<>(
-                List.of(steps(group.stream().map(Entry::cause).toList())));
+    private Procedure stepsWithNotes(List<Entry> group) {
+        List<Candidate> causes = group.stream()
+                .map(Entry::cause)
+                .sorted(Comparator.comparing(cause -> !QuorumFacts.restoresService(cause.step())))
+                .toList();
+        Set<String> texts = new LinkedHashSet<>(List.of(steps(causes)));
+        List<Verdict> noted = new ArrayList<>();
         for (Entry entry : group) {
             if (entry.cause().phase() != Phase.AWAITING_SERVICE) {
+                entry.leads().stream().filter(verdict -> !verdict.recovering()).forEach(noted::add);
                 for (Verdict verdict : entry.leads()) {
                     Step note = Step.about(verdict.condition() + Runbook.NOTE, verdict);
                     texts.add(entry.cause().isProven() ? renderer.optional(note) : renderer.optionalIfHarmless(note));
@@ -107,7 +118,12 @@ final class CauseReport {
             }
         }
         texts.remove("");
-        return join(texts);
+        Remedy first = remedy(causes.get(0));
+        List<Step> alike = causes.stream()
+                .filter(cause -> remedy(cause).equals(first))
+                .map(Candidate::step)
+                .toList();
+        return new Procedure(join(texts), firstSteps.of(first, alike, noted));
     }
 
     private String restartWarning(Candidate candidate) {
@@ -130,7 +146,10 @@ final class CauseReport {
                                 each, each.best().in(Phase.ENDED, each.best().step()), Role.PAST_FAULT, List.of()))
                         .toList(),
                 group -> new NextStep(
-                        ("The incident is resolved. " + followUp(group.get(0).cause())).strip(), false, List.of()));
+                        ("The incident is resolved. " + followUp(group.get(0).cause())).strip(),
+                        null,
+                        false,
+                        List.of()));
     }
 
     /** Causes from the journal. A step that may be destructive is withheld, because its precondition has not been observed again. */
@@ -177,7 +196,8 @@ final class CauseReport {
                     next.disruptive(),
                     group.stream().allMatch(entry -> entry.role() == Role.ALTERNATIVE),
                     next.restarts(),
-                    key.proven()));
+                    key.proven(),
+                    next.first()));
         });
         return causes;
     }
@@ -242,13 +262,17 @@ final class CauseReport {
     }
 
     /** Waiting is advised only while no other fault is present and the remaining conditions can be expected to clear. */
-    private String afterRecovery(List<Entry> group, List<Entry> all, List<Verdict> firing) {
+    private Procedure afterRecovery(List<Entry> group, List<Entry> all, List<Verdict> firing) {
         Instant ended =
                 group.stream().map(this::endedAt).max(Comparator.naturalOrder()).orElse(now);
-        String progress = "This fault ended at " + Fact.time(ended) + ". ";
+        boolean down = file.state().service(now).fails();
+        String progress = down ? "" : "This fault ended at " + Fact.time(ended) + ". ";
+        Step watch = Step.of(down ? "unknown.cluster-waiting" : "unknown.recovering");
+        FirstStep watching = firstSteps.of(renderer.select(watch), List.of(watch), List.of());
         for (Entry other : all) {
             if (other.role() == Role.FAULT && other.cause().isProven()) {
-                return progress + "Still active: " + other.cause().id().cause() + ".";
+                return new Procedure(
+                        progress + "Still active: " + other.cause().id().cause() + ".", watching);
             }
         }
         List<Verdict> remaining = firing.stream()
@@ -260,16 +284,18 @@ final class CauseReport {
             Remedy remedy = renderer.select(step);
             boolean allowed =
                     group.get(0).cause().isProven() || (remedy.restarts() == Restarts.NONE && !remedy.destructive());
-            return progress + "Still firing: "
+            Remedy chosen = allowed ? remedy : renderer.selectCheck(step);
+            String text = progress + "Still firing: "
                     + Fact.list(remaining.stream()
                             .map(Verdict::condition)
                             .distinct()
                             .toList()) + ". "
-                    + renderer.render(allowed ? remedy : renderer.selectCheck(step), step);
+                    + renderer.render(chosen, step);
+            return new Procedure(text, firstSteps.of(chosen, List.of(step), List.of()));
         }
-        return (progress + renderer.render(Step.of("unknown.recovering")) + " "
-                        + followUp(group.get(0).cause()))
-                .strip();
+        String text =
+                progress + renderer.render(watch) + " " + followUp(group.get(0).cause());
+        return new Procedure(text.strip(), watching);
     }
 
     /** A critical symptom needs a review even after it has ended, unless it is the very fault that was repaired. */

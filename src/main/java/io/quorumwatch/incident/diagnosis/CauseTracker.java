@@ -331,11 +331,24 @@ public final class CauseTracker {
                         .thenComparing(TrackedCause.rootFirst(kept)))
                 .toList();
         List<TrackedCause> causes = ordered.stream().anyMatch(TrackedCause::isEstablished)
-                ? ordered.stream().filter(TrackedCause::isEstablished).toList()
+                ? ordered.stream()
+                        .filter(TrackedCause::isEstablished)
+                        .filter(cause -> !isEarlierEpisode(cause, ordered))
+                        .toList()
                 : ordered;
         TrackedCause unknown =
                 tracked.getOrDefault(CauseId.UNKNOWN, nothingKnown(now).tracked());
         return new CauseReport(file, now).resolved(causes.isEmpty() ? List.of(unknown) : causes);
+    }
+
+    /** Whether it was over before a worse fault of its kind began, with whose members it would be reported. */
+    private static boolean isEarlierEpisode(TrackedCause cause, List<TrackedCause> all) {
+        Instant ended = cause.endedAt();
+        List<TrackedCause> worse = all.stream()
+                .filter(other ->
+                        other.current().is(cause.id().cause()) && other.weightWhileActive() > cause.weightWhileActive())
+                .toList();
+        return ended != null && !worse.isEmpty() && worse.stream().allMatch(other -> ended.isBefore(other.foundAt()));
     }
 
     /** Whether time alone may change the causes. */

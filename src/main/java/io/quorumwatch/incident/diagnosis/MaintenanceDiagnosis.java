@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
@@ -24,6 +25,7 @@ final class MaintenanceDiagnosis implements Diagnosis {
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         List<Maintenance> begun = file.maintenance().stream()
                 .filter(work -> work.hasBegun(now) && !PlannedWork.hasGoneWrong(file, work, now))
+                .filter(work -> !followsFault(file, work, now))
                 .toList();
         if (begun.isEmpty()) {
             return List.of();
@@ -42,6 +44,18 @@ final class MaintenanceDiagnosis implements Diagnosis {
             }
         }
         return hypotheses;
+    }
+
+    /** A window that was opened for a page or an absent member silences that fault, but does not explain it. */
+    private static boolean followsFault(CaseFile file, Maintenance work, Instant now) {
+        Instant from = work.from();
+        return from != null
+                && file.verdicts().firing(now).stream()
+                        .filter(verdict ->
+                                !verdict.recovering() && verdict.since().isBefore(from))
+                        .filter(verdict -> verdict.severity().pages() || Condition.MEMBER_DOWN.isOf(verdict))
+                        .anyMatch(verdict -> work.members().isEmpty()
+                                || work.members().stream().anyMatch(name -> PlannedWork.isAbout(verdict, name)));
     }
 
     /** Whether nothing fires that is no part of such work. */

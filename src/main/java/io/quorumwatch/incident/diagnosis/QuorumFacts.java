@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
@@ -11,11 +12,19 @@ import io.quorumwatch.state.picture.Quorum;
 import io.quorumwatch.state.picture.Voters;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 
 /** What it takes to restore the quorum or the service that stopped members have cost. */
 final class QuorumFacts {
 
+    private static final String WITH_HOSTS = "needed_with_hosts";
+
     private QuorumFacts() {}
+
+    /** Whether the step is about a member that must start for the service to return. */
+    static boolean restoresService(Step step) {
+        return step.details().containsKey(WITH_HOSTS);
+    }
 
     /** Adds the detail {@code needed} or {@code all_needed}, which names the members to start, if the step's member is among them. */
     static Step withNeededVoters(Step step, CaseFile file, Instant now) {
@@ -23,6 +32,7 @@ final class QuorumFacts {
             List<String> all = stopped(new Providers(file.state(), now).awaited());
             return all.size() > 1 && all.contains(step.member())
                     ? step.with("all_needed", choice(all.size(), all))
+                            .with(WITH_HOSTS, choice(all.size(), withHosts(all, file)))
                     : step;
         }
         Picture picture = file.state().picture(now);
@@ -37,7 +47,15 @@ final class QuorumFacts {
         int needed = voters.shortfallWithout(voter -> !voter.runs() && voter.since() != null);
         return lost && needed > 0 && needed <= stopped.size() && stopped.contains(step.member())
                 ? step.with("needed", choice(needed, stopped))
+                        .with(WITH_HOSTS, choice(needed, withHosts(stopped, file)))
                 : step;
+    }
+
+    private static List<String> withHosts(List<String> names, CaseFile file) {
+        return names.stream()
+                .map(name -> StepTemplate.nameWithHost(
+                        Objects.requireNonNull(file.member(name)).member()))
+                .toList();
     }
 
     private static List<String> stopped(List<Presence> members) {

@@ -95,7 +95,10 @@ final class SetupDiagnosis implements Diagnosis {
         if (tls != null && step != null) {
             String evidence = "new connections to " + member.name() + " fail: "
                     + tls.reason().text(tls.detail());
-            return Optional.of(proven(step.split("\\.", 2)[0], evidence, Step.of(step, member)));
+            return Optional.of(proven(
+                    step.split("\\.", 2)[0],
+                    evidence,
+                    Step.of(step, member).with("accepted_before", member.page() != null)));
         }
         // A URL that has worked before is not mistyped.
         if (member.page() != null) {

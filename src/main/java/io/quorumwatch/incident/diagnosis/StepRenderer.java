@@ -69,6 +69,16 @@ final class StepRenderer {
                 .orElse("");
     }
 
+    /** The brief of a note; empty if it declares none, or one with a restart. */
+    String briefOfNote(Step step) {
+        return find(step.remedy(), step)
+                .filter(remedy -> !remedy.brief().isEmpty())
+                .map(Remedy::firstStep)
+                .filter(brief -> brief.restarts() == Restarts.NONE)
+                .map(brief -> render(brief, step))
+                .orElse("");
+    }
+
     /** The templates rendered so far. */
     Set<String> templates() {
         return templates;

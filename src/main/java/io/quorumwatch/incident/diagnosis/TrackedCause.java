@@ -44,6 +44,7 @@ final class TrackedCause {
     private boolean kept;
     private boolean restored;
     private int weight = -1;
+    private int weightWhileActive = -1;
     private int rank = Integer.MAX_VALUE;
     private Duration ledFor = Duration.ZERO;
     private @Nullable Instant leadingAt;
@@ -219,6 +220,7 @@ final class TrackedCause {
         leadingAt = leads && current.isPresent() ? now : null;
         rank = position;
         weight = Math.max(weight, new CauseGraph(file).weight(current.explained()));
+        weightWhileActive = endedAt == null ? weight : weightWhileActive;
         current.explained().forEach(verdict -> topics.add(verdict.topic()));
     }
 
@@ -318,6 +320,11 @@ final class TrackedCause {
     /** The weight of the most severe of them. */
     int weight() {
         return weight;
+    }
+
+    /** The same, without the conditions that began after it had ended. */
+    int weightWhileActive() {
+        return weightWhileActive;
     }
 
     /** Its position in the last review. */

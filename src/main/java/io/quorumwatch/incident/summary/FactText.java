@@ -205,7 +205,7 @@ record FactText(Incident incident, String leader) {
         return fact.since() == null ? "" : " at " + time(fact.since());
     }
 
-    private String time(Instant time) {
+    String time(Instant time) {
         return (time.isAfter(incident.at().minus(RECENT)) ? TIME : DATE).format(time);
     }
 

@@ -55,28 +55,8 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
 
     private static final Set<String> OF_LINKS = Set.of(Condition.BOND_MISSING.key(), Condition.PARTITION.key());
 
-    /** The order of steps. */
-    private enum Urgency {
-        /** A second leader loses writes for as long as it runs. */
-        FENCING,
-        /** A disruptive step may need it done. */
-        HARMLESS,
-        DISRUPTIVE,
-        GUESS;
-
-        private static final Set<String> SECOND_LEADER =
-                Set.of(Condition.SPLIT_BRAIN_RISK.key(), Condition.LEADER_MULTIPLE.key());
-
-        static Urgency of(RankedCause cause) {
-            if (cause.guessed()) {
-                return GUESS;
-            }
-            if (cause.cause().equals("split-brain") || cause.explains().stream().anyMatch(SECOND_LEADER::contains)) {
-                return FENCING;
-            }
-            return cause.disruptive() ? DISRUPTIVE : HARMLESS;
-        }
-    }
+    private static final Set<String> OF_HISTORY =
+            Set.of(Condition.HISTORY_REWRITTEN.key(), Condition.HISTORY_DIVERGING.key());
 
     /** Returns the headline and the sentences that complete it. */
     public String text() {
@@ -89,11 +69,14 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         return barrier.call("the incident summary", () -> incident.withSummary(text()), () -> incident);
     }
 
-    /** Returns the step of the first cause and of each that the text names. */
+    /** Returns the whole procedure of the message's step, and of each cause that the text names. */
     public String nextSteps() {
-        return Stream.of(Stream.of(cause()), stated().stream(), guess().stream())
+        List<RankedCause> ordered = new StepChoice(this).ordered();
+        List<RankedCause> named = Stream.of(Stream.of(ordered.get(0), cause()), stated().stream(), guess().stream())
                 .flatMap(causes -> causes)
-                .sorted(Comparator.comparing(Urgency::of))
+                .toList();
+        return ordered.stream()
+                .filter(named::contains)
                 .map(RankedCause::next)
                 .distinct()
                 .collect(Collectors.joining("\n"));
@@ -189,21 +172,39 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     }
 
     /** The present causes that may be stated as facts: those that are proven, or only put a condition into words. */
-    private List<RankedCause> stated() {
+    List<RankedCause> stated() {
         return Stream.concat(Stream.of(cause()), causes().stream())
                 .distinct()
                 .filter(cause -> cause.headline() != null && !cause.recovered() && !cause.guessed())
                 .toList();
     }
 
-    /** The headline of an outage gives a reason, so only a cause of something that can stop the service belongs in it. */
     private boolean leadsWithCause() {
-        RankedCause cause = cause();
+        return stated().contains(cause()) && mayExplainImpact(cause());
+    }
+
+    /** Whether the condition means that data is lost, differs between members or is about to be. */
+    boolean threatensData(String condition) {
+        return OF_HISTORY.contains(condition)
+                || (plan != null && Runbook.of(plan.catalogue()).isDataAtRisk(condition));
+    }
+
+    /** Whether stating the cause also states the condition. */
+    boolean isShownBy(RankedCause cause, String condition) {
+        CauseSpec spec = plan == null ? null : Runbook.of(plan.catalogue()).cause(cause.cause());
+        return cause.cause().equals(condition) || (spec != null && spec.when().contains(condition));
+    }
+
+    /** The headline of an outage gives a reason, so only a cause of something that can stop the service belongs in it. */
+    boolean mayExplainImpact(RankedCause cause) {
+        return service() != Service.NOT_SERVING || mayStopService(cause);
+    }
+
+    boolean mayStopService(RankedCause cause) {
         CauseSpec spec = plan == null ? null : Runbook.of(plan.catalogue()).cause(cause.cause());
         Stream<String> explainable =
                 Stream.concat(cause.explains().stream(), spec == null ? Stream.empty() : spec.explains().stream());
-        return stated().contains(cause)
-                && (service() != Service.NOT_SERVING || explainable.anyMatch(this::canStopService));
+        return explainable.anyMatch(this::canStopService);
     }
 
     private boolean canStopService(String condition) {
@@ -234,7 +235,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     }
 
     /** The condition in the headline: one that pages, or the most severe one if there is nothing else to say. */
-    private Optional<String> leadingSymptom() {
+    Optional<String> leadingSymptom() {
         if (leadsWithCause()) {
             return Optional.empty();
         }
@@ -249,7 +250,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     }
 
     /** A member's lost links say more than what follows from them, such as its lag. */
-    private boolean isOfUnlinkedMember(String condition) {
+    boolean isOfUnlinkedMember(String condition) {
         return symptoms().stream()
                 .filter(each -> each.condition().equals(condition))
                 .allMatch(each -> facts().lacksLinks(each.subject()));
@@ -264,7 +265,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                         && !condition.equals(Condition.CLUSTER_NOT_READY.key());
     }
 
-    private Stream<IncidentCondition> unstatedSymptoms() {
+    Stream<IncidentCondition> unstatedSymptoms() {
         Set<String> restated = stated().stream().map(RankedCause::cause).collect(Collectors.toSet());
         boolean linksStated = facts().has(Kind.LINK_DOWN);
         return symptoms().stream()
@@ -273,7 +274,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                 .filter(each -> !linksStated || !OF_LINKS.contains(each.condition()));
     }
 
-    private String quorum() {
+    String quorum() {
         String voters = voters();
         boolean unstated = voters.isEmpty()
                 && !leadingSymptom().equals(Optional.of(Condition.QUORUM_MARGIN.key()))
@@ -282,7 +283,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         return unstated ? Prose.sentence(describe(Condition.QUORUM_MARGIN.key(), symptoms())) : voters;
     }
 
-    private ImpactText impactText(Impact impact) {
+    ImpactText impactText(Impact impact) {
         return new ImpactText(
                 impact,
                 plan == null ? ServiceNeeds.Kind.MAJORITY : plan.serviceNeeds().kind());
@@ -301,7 +302,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     }
 
     /** The best guess, unless a proven cause leads and leaves no observation to explain. */
-    private Optional<RankedCause> guess() {
+    Optional<RankedCause> guess() {
         return leadsWithCause() && cause().proven() && observations().isEmpty()
                 ? Optional.empty()
                 : causes().stream()
@@ -310,7 +311,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     }
 
     /** What was wrong, once nothing is. */
-    private String past() {
+    String past() {
         RankedCause first = cause();
         if (!first.proven() || first.headline() == null) {
             return durations().downMs() > 0 ? NOT_PROVEN : pastSymptom();
@@ -337,16 +338,8 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         if (incident.resolution() == Resolution.REMOVED) {
             return Stream.of(incident.watched() + " is no longer monitored.");
         }
-        RankedCause first = incident.firstCause();
-        String cause = incident.causes().stream()
-                .filter(each -> first.proven()
-                        && each.proven()
-                        && !each.alternative()
-                        && each.cause().equals(first.cause()))
-                .flatMap(each -> Stream.ofNullable(each.headline()))
-                .distinct()
-                .collect(Collectors.joining(", and "));
-        String about = cause.isEmpty() ? pastSymptom() : "Cause: " + cause + ".";
+        String cause = provenCause();
+        String about = pastFault();
         if (incident.resolution() == null) {
             return Stream.of("This alert for " + incident.watched() + " has ended.", about);
         }
@@ -359,20 +352,37 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                 Prose.sentence(facts().failovers()));
     }
 
-    private Service service() {
+    /** What a resolved incident was about. */
+    String pastFault() {
+        return provenCause().isEmpty() ? pastSymptom() : "Cause: " + provenCause() + ".";
+    }
+
+    private String provenCause() {
+        RankedCause first = incident.firstCause();
+        return incident.causes().stream()
+                .filter(each -> first.proven()
+                        && each.proven()
+                        && !each.alternative()
+                        && each.cause().equals(first.cause()))
+                .flatMap(each -> Stream.ofNullable(each.headline()))
+                .distinct()
+                .collect(Collectors.joining(", and "));
+    }
+
+    Service service() {
         Impact impact = incident.impact();
         return impact == null ? Service.SERVING : impact.service();
     }
 
-    private Durations durations() {
+    Durations durations() {
         return Objects.requireNonNullElse(incident.durations(), Durations.ZERO);
     }
 
-    private FactText facts() {
+    FactText facts() {
         return new FactText(incident, plan == null ? "leader" : plan.text().render("{term:leader}", null));
     }
 
-    private String describe(String key, List<IncidentCondition> conditions) {
+    String describe(String key, List<IncidentCondition> conditions) {
         List<String> subjects = conditions.stream()
                 .filter(each -> each.condition().equals(key))
                 .flatMap(each -> Stream.ofNullable(each.subject()))

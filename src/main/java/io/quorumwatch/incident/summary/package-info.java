@@ -1,4 +1,4 @@
-/** States an incident in a few sentences. Notifications, the API and the web UI share this text. */
+/** States an incident in a few sentences. The API and the web UI show its summary, and people are sent a shorter message. */
 @NullMarked
 package io.quorumwatch.incident.summary;
 

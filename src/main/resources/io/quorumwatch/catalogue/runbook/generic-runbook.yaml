@@ -23,9 +23,11 @@ causes:
     summary: The agent rejects a certificate that is valid by the member's own clock.
     proof: The time in the member's responses, and the dates in its certificate.
     explains: [member-down, watcher-blind, connections-failing, client-check-failing, certificate-expiring]
-    remedy: >-
-      The agent cannot connect to {member}: {detail.error}. Correct the clock that is wrong (`timedatectl` on the agent's host and on {host}).
-      If it is that of {host}, other clients reject the certificate too, so renew it.
+    remedy:
+      brief: Run `timedatectl` on the agent's host and on {host}, and correct the clock that is wrong.
+      step: >-
+        The agent cannot connect to {member}: {detail.error}. Correct the clock that is wrong (`timedatectl` on the agent's host and on {host}).
+        If it is that of {host}, other clients reject the certificate too, so renew it.
   agent-file-unusable:
     summary: The agent cannot use one of its key, certificate, token or password files.
     proof: The error from reading the file.
@@ -43,16 +45,20 @@ causes:
     summary: The agent's host has no free local port, or no address from which it could connect.
     proof: The operating system's error.
     explains: *agent
-    remedy: >-
-      On the agent's host, compare the number of open and recently closed sockets to {host} (`ss -tan`) with `sysctl net.ipv4.ip_local_port_range`.
-      Widen that range, or make the program that uses up the ports reuse its connections. If there are few, check that the host has an address of the same IP version.
+    remedy:
+      brief: Find what uses up the local ports of the agent's host with `ss -tan`.
+      step: >-
+        On the agent's host, compare the number of open and recently closed sockets to {host} (`ss -tan`) with `sysctl net.ipv4.ip_local_port_range`.
+        Widen that range, or make the program that uses up the ports reuse its connections. If there are few, check that the host has an address of the same IP version.
   agent-dns-failing:
     summary: The agent cannot resolve the members' host names.
     proof: The resolver's error, for all members or for one that still responds.
     explains: *agent
-    remedy: >-
-      Check DNS on the agent's host with `getent hosts {host}` and /etc/resolv.conf. Clients that use the same resolver may be affected too.
-      If other names resolve, check that {member} is running: a container's name ends with it.
+    remedy:
+      brief: Check DNS on the agent's host with `getent hosts {host}`.
+      step: >-
+        Check DNS on the agent's host with `getent hosts {host}` and /etc/resolv.conf. Clients that use the same resolver may be affected too.
+        If other names resolve, check that {member} is running: a container's name ends with it.
   proxy-failing:
     summary: A proxy between the agent and the members does not pass its requests on.
     proof: The proxy's error, for all members or for one that still responds.
@@ -65,6 +71,7 @@ causes:
     proof: Members of a mesh keep their links to the unreachable ones, or the agent itself has missed scrapes or lacks a file.
     explains: [watcher-blind, watcher-paused, member-down, leadership, progress]
     remedy:
+      brief: Try {cluster} from another host. If it works, check the agent's network path to {url}.
       check: >-
         Check the network and DNS on the agent's host (`ip route`, ping a member), and that no firewall blocks the port of {url}. Check the
         {term:cluster} from another host before you change anything in it.
@@ -93,7 +100,13 @@ causes:
     summary: A member rejects the agent's scrapes with HTTP 401 or 403.
     proof: The response's status.
     explains: [member-down, watcher-blind]
-    remedy: Check the credentials for {member} in the agent's configuration, and test them with `quorumwatch check --live FILE`.
+    remedy:
+      - if: [detail.accepted_before=true]
+        brief: &credentials-rejected-brief Try {member} from a client. Change the agent's credentials or TLS settings only if clients work.
+        step: >-
+          {member} accepted the agent's credentials before, so try it from a client. If clients work, check the credentials for {member} in the
+          agent's configuration, and test them with `quorumwatch check --live FILE`.
+      - Check the credentials for {member} in the agent's configuration, and test them with `quorumwatch check --live FILE`.
   scrapes-rate-limited:
     summary: A member rejects the agent's scrapes with HTTP 429. It may still serve other clients.
     proof: The response's status.
@@ -103,21 +116,30 @@ causes:
     summary: A member requires a client certificate, and the agent has none that it trusts.
     proof: The TLS error.
     explains: &unseen [member-down, watcher-blind, connections-failing, no-serving-member]
-    remedy: >-
-      Set `cert-file` and `key-file` under `tls` for {cluster} in the agent's configuration, with a certificate that {member} trusts and
-      that has not expired. Test them with `quorumwatch check --live FILE`.
+    remedy:
+      - if: [detail.accepted_before=true]
+        brief: *credentials-rejected-brief
+        step:
+          - "{member} accepted the agent before, so try it from a client. Continue only if clients work."
+          - &client-certificate >-
+            Set `cert-file` and `key-file` under `tls` for {cluster} in the agent's configuration, with a certificate that {member} trusts and
+            that has not expired. Test them with `quorumwatch check --live FILE`.
+      - *client-certificate
   certificate-untrusted:
     summary: The agent does not accept a member's certificate. Other clients may.
     proof: The TLS error.
     explains: *unseen
-    remedy: >-
-      If the certificate of {member} comes from a new authority, add that to `ca-file` under `tls` for {cluster} in the agent's
-      configuration. Otherwise {certificate}.
+    remedy:
+      brief: Try {member} from a client. If that fails too, repair its certificate or chain. Change the agent's `ca-file` only if clients work.
+      step: >-
+        Try {member} from a client, with that client's own trust store. If it fails too, {certificate}, and that {member} sends its
+        intermediate certificates. Only if clients work, add the new authority to `ca-file` under `tls` for {cluster} in the agent's configuration.
   monitoring-port-closed:
     summary: A member serves its clients, but the agent cannot connect to the port that it scrapes.
     proof: A client check passes while the scrapes fail, in a system that elects its own leader.
     explains: [member-down, watcher-blind]
     remedy:
+      brief: Check that {member} listens at {url}, and that no firewall blocks the agent.
       check: >-
         Check the `metrics` URL of {member} in the agent's configuration (now {url}), that its process responds on that port, and the firewall
         rules between the agent and {host}.
@@ -140,16 +162,20 @@ causes:
     summary: The TLS certificate of a member has expired. Open connections still work, but new ones fail.
     proof: The date in the certificate.
     explains: [certificate-expiring, connections-failing, member-down, connectivity, leadership, progress]
-    remedy: >-
-      Renew the expired certificate of {member}. Do not restart any member until then, because it could not reconnect.
-      Afterwards {certificate}.
+    remedy:
+      brief: Renew the certificate of {member}. Restart no member until then, because it could not reconnect.
+      step: >-
+        Renew the expired certificate of {member}. Do not restart any member until then, because it could not reconnect.
+        Afterwards {certificate}.
   file-descriptors-exhausted:
     summary: A member's own metrics show that it has run out of file descriptors, so it accepts no new connections.
     proof: It reports that it uses 98% of its limit, or can no longer count them.
     explains: [connections-failing, client-check-failing, member-not-serving]
-    remedy: >-
-      {member} has reached its file descriptor limit. Close the clients that leak connections (`ss -tn` on {host}), or raise the limit:
-      with `prlimit` for the running process, and with LimitNOFILE for its next start.
+    remedy:
+      brief: Close the clients that leak connections (`ss -tn` on {host}), or raise the limit with `prlimit`.
+      step: >-
+        {member} has reached its file descriptor limit. Close the clients that leak connections (`ss -tn` on {host}), or raise the limit:
+        with `prlimit` for the running process, and with LimitNOFILE for its next start.
   wrong-group:
     summary: A member belongs to a different {term:cluster} than its peers.
     proof: It reports another group, or lists itself as the only member.
@@ -179,10 +205,11 @@ causes:
         step: >-
           The Kubernetes node {detail.node_name} was deleted, and the pod {member} must start on another. If it stays Pending,
           `kubectl describe pod -n {detail.namespace} {member}` shows why: its volume may be bound to that node.
-      - >-
-        The Kubernetes node {detail.node_name} is not ready; see `kubectl describe node {detail.node_name}`. Its pods are not replaced until it returns. Only if
-        the machine is off for good, free them with
-        `kubectl taint node {detail.node_name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.
+      - brief: Find out why the node is not ready with `kubectl describe node {detail.node_name}`.
+        step: >-
+          The Kubernetes node {detail.node_name} is not ready; see `kubectl describe node {detail.node_name}`. Its pods are not replaced until it returns. Only if
+          the machine is off for good, free them with
+          `kubectl taint node {detail.node_name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.
   pod-oom-killed:
     summary: A member's container was killed for lack of memory.
     proof: The Kubernetes API.
@@ -206,8 +233,10 @@ causes:
     explains: [member-down, connections-failing, split-brain-risk, connectivity, leadership, progress, rounds]
     remedy:
       - if: [detail.all_needed]
+        brief: Start {detail.needed_with_hosts}.
         step: Start {detail.all_needed}, because service needs each of them. {start}.
       - if: [detail.needed]
+        brief: Start {detail.needed_with_hosts}.
         step: Start {detail.needed} to restore quorum. {start}.
       - "{start}."
       - check: Check whether {member} is running on {host}, and listens at {url}.
@@ -215,9 +244,11 @@ causes:
     summary: A member responds to scrapes, but no write to its log completes.
     proof: Its own metrics show that a log write has waited for 5 s.
     explains: [fsync-slow, proposals-failing, connectivity, leadership, progress]
-    remedy: >-
-      Check the disk that holds the log of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`) and the storage behind it, and send clients
-      to the other members. A restart does not help while the disk hangs, and {member} catches up by itself when it returns.
+    remedy:
+      brief: Check the disk of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`). A restart does not help.
+      step: >-
+        Check the disk that holds the log of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`) and the storage behind it, and send clients
+        to the other members. A restart does not help while the disk hangs, and {member} catches up by itself when it returns.
   member-frozen:
     summary: A member accepts connections but does not respond, or responds but makes no progress.
     proof: >-
@@ -234,9 +265,11 @@ causes:
     summary: The {term:leader} answers no requests, but its {term:followers} still hear it, so they elect no other.
     proof: It does not respond, its followers keep it, and the client checks through them fail.
     explains: [member-down, connections-failing, client-check-failing, proposals-failing, progress]
-    remedy: >-
-      Read the end of the log of {member} to see what its requests wait for. Then check its disk and memory on {host} (`iostat -x 1 5`,
-      `vmstat 1`). Do not restart its {term:followers}.
+    remedy:
+      brief: Read the end of the log of {member} to see what its requests wait for. Do not restart its {term:followers}.
+      step: >-
+        Read the end of the log of {member} to see what its requests wait for. Then check its disk and memory on {host} (`iostat -x 1 5`,
+        `vmstat 1`). Do not restart its {term:followers}.
   member-never-joined:
     summary: A configured member has never been seen in the {term:cluster}.
     proof: The agent saw the others start, and its port has always refused connections.
@@ -260,9 +293,11 @@ causes:
     proof: The last member list.
     explains: [member-down, watcher-blind, voter-unwatched, member-not-serving, connectivity, leadership, progress]
     before: member-stopped
-    remedy: >-
-      The {term:cluster} may be serving through {detail.voters}. Check its member list there, and put those members in the agent's
-      configuration, or follow the list with `discover.member-list`. It has removed {detail.removed}.
+    remedy:
+      brief: Check whether the {term:cluster} serves through {detail.voters}, and put its present members in the agent's configuration.
+      step: >-
+        The {term:cluster} may be serving through {detail.voters}. Check its member list there, and put those members in the agent's
+        configuration, or follow the list with `discover.member-list`. It has removed {detail.removed}.
   duplicate-address:
     summary: Two configured addresses lead to the same member, so another member is not monitored.
     proof: Both addresses report the same member id.
@@ -274,6 +309,7 @@ causes:
     explains: [connectivity, leadership, history, progress, rounds]
     remedy:
       restarts: any
+      brief: Check that the members connect within a minute, and that one {term:leader} is left.
       check: Wait one minute for the members to connect, then check that one {term:leader} is left and that the {term:cluster} makes progress.
       step: If it does not, restart them one at a time, each only when the previous one responds again.
   network-partition:
@@ -293,6 +329,7 @@ causes:
     summary: Messages between two members pass in only one direction.
     explains: [connectivity, leadership, history, progress, rounds]
     remedy:
+      brief: Connect from {member} to the peer port of {detail.receiver}, and check the firewall rules on both hosts.
       check: >-
         Check whether messages from {member} reach {detail.receiver}: read the firewall rules for the peer port on both hosts, inbound and
         outbound, and connect to that port from each to the other. A ping can succeed while the port is blocked. Check that both listen on
@@ -302,6 +339,7 @@ causes:
     explains: [member-down, member-degraded, connections-failing, proposals-failing, peer-round-trip-slow, connectivity, leadership, history, progress, rounds]
     remedy:
       - if: [detail.link]
+        brief: Check the link {detail.link} for packet loss with `mtr`.
         check: >-
           Check the network between the two ends of {detail.link} for packet loss and changing routes (`mtr`), also with large packets
           (`ping -M do -s 1472`).
@@ -312,6 +350,7 @@ causes:
     summary: A member is running again after a restart, but receives nothing from the {term:leader}.
     explains: [client-check-failing, connectivity, progress]
     remedy:
+      brief: Check that the member list has the present address of {member}, and that it and {leader-name} reach each other's peer ports.
       check: >-
         Check that the {term:cluster}'s member list has the present address of {member}, and that new connections pass between its peer port
         and that of {leader-name}, in both directions. If so, read its log: it may be loading a snapshot, or failing TLS.
@@ -320,6 +359,7 @@ causes:
     summary: All {term:followers} keep losing their {term:leader} together, as when its server crashes and recovers by itself.
     explains: [member-degraded, connections-failing, proposals-failing, client-check-failing, connectivity, leadership, progress]
     remedy:
+      brief: Check the log of {member} and `dmesg | tail` on {host} for crashed or killed processes.
       check: "{log:terminated|killed|panic|fatal|recovery}, and check `dmesg | tail` on {host} for processes killed for lack of memory. If neither shows a crash, check its network (`mtr`)."
   member-starved:
     summary: A member is running but responds late or intermittently.
@@ -352,42 +392,57 @@ causes:
     summary: A server cannot open, read or write its data files. Open connections may still work.
     proof: The server's error in a client check.
     explains: &new-clients [no-serving-member, member-not-serving, client-check-failing]
-    remedy: >-
-      {detail.error} On {host}, check that the data directory of {member} and every file in it belong to the server's user (`ls -lR`), that
-      its volume is mounted read-write (`findmnt`), and `dmesg` for disk errors. Do not delete any file, and do not restart {member} until
-      then, because it may not start again.
+    remedy:
+      brief: Check the owner and the mount of the data directory of {member} on {host}. Delete no file, and do not restart it.
+      step: >-
+        {detail.error} On {host}, check that the data directory of {member} and every file in it belong to the server's user (`ls -lR`), that
+        its volume is mounted read-write (`findmnt`), and `dmesg` for disk errors. Do not delete any file, and do not restart {member} until
+        then, because it may not start again.
   pool-disabled:
     summary: PgBouncer rejects every new client of a database after `DISABLE`. Open connections still work.
     proof: PgBouncer's error in a client check.
     explains: *new-clients
-    remedy: >-
-      {detail.error} Find out who disabled that database on {host}, and why. If that work is over, run `ENABLE DATABASE_NAME;` in PgBouncer's
-      admin console.
+    remedy:
+      brief: Find out who disabled the database on {host}. If that work is over, run `ENABLE DATABASE_NAME;` in PgBouncer's admin console.
+      step: >-
+        {detail.error} Find out who disabled that database on {host}, and why. If that work is over, run `ENABLE DATABASE_NAME;` in PgBouncer's
+        admin console.
   client-requests-failing:
     summary: There is a {term:leader}, but the agent's client checks fail.
     proof: The server's error names the fault.
     explains: [no-serving-member, member-not-serving, commit-frozen, proposals-failing]
     remedy:
       - if: [detail.fault=read_only]
+        brief: Find out which setting makes {member} read-only, and why it was set, before you change it.
         step: "{detail.error} Find out which setting makes {member} read-only, and why it was set, before you change it."
       - if: [detail.fault=no_space]
+        brief: Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete its data or log files.
         step: "{detail.error} Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete its data or log files."
       - if: [detail.fault=connection_limit]
+        brief: Find the clients that hold the connections of {member} (`ss -tn` on {host}).
         check: "{detail.error} Find the clients that hold the connections of {member} (`ss -tn` on {host}), and whether they wait for its disk or a lock."
         step: Close the idle ones.
       - if: [detail.fault=refused]
+        brief: &client-requests-failing-brief >-
+          Check that {member} listens on its client port (`ss -ltn` on {host}), and that no firewall blocks it.
         check: &port "{detail.error} Check that {member} listens on its client port (`ss -ltn` on {host}), and that no firewall blocks it."
-      - {if: [detail.fault=filtered], check: *port}
+      - {brief: *client-requests-failing-brief, if: [detail.fault=filtered], check: *port}
       - if: [detail.fault=timeout]
+        brief: Requests time out, so check the processes (`ps -eo pid,stat,args`) and the disk (`df`, `iostat -x 1 5`) of {member} on {host}.
         check: >-
           {detail.error} Check the server processes of {member} on {host} (`ps -eo pid,stat,wchan,args`; state T is stopped), its disk (`df`,
           `iostat -x 1 5`, `dmesg | tail`), any synchronous standby or audit device that writes wait for, and the load from clients. {log:error|warn|timed out}.
-      - check: "{detail.error} Start from that error. {log:error|warn|timed out}."
+      - brief: >-
+          {log:error|warn|timed out}.
+        check: "{detail.error} Start from that error. {log:error|warn|timed out}."
   unknown:
     summary: No known cause matches the evidence.
-    remedy: >-
-      {log:panic|error|warn|lost|rejected|timed out}. Then see {detail.condition} in the runbook (`quorumwatch generate runbook`) and
-      check the blind spots of {cluster}.
+    remedy:
+      brief: >-
+        {log:panic|error|warn|lost|rejected|timed out}.
+      step: >-
+        {log:panic|error|warn|lost|rejected|timed out}. Then see {detail.condition} in the runbook (`quorumwatch generate runbook`) and
+        check the blind spots of {cluster}.
 
 remedies:
   watcher-cut-off.overloaded: >-
@@ -398,9 +453,12 @@ remedies:
     Check that `kubectl get pods -n {detail.namespace} -l {detail.selector}` lists the members. If it does, search the agent's log for
     discovery_failed: its account must be allowed to list and watch pods.
   no-members.limit: Raise `agent.max-members` and reload, or move {cluster} to another agent.
-  certificate-untrusted.name: >-
-    The certificate of {member} does not have the name that the agent expects. If it was changed on purpose, set `server-name` under `tls`
-    for {cluster} in the agent's configuration. Otherwise clients may reject it too, so {certificate}.
+  certificate-untrusted.name:
+    brief: >-
+      Try {member} from a client: its certificate lacks the expected name. Set the agent's `server-name` only if clients work.
+    step: >-
+      The certificate of {member} does not have the name that the agent expects. Try it from a client, and if that fails too, {certificate}.
+      Only if clients work, set `server-name` under `tls` for {cluster} in the agent's configuration.
   wrong-profile.member: Correct the URL of {member} (now {url}). It returns {detail.profile} metrics instead of {profile} metrics.
   wrong-profile.unknown:
     check: >-
@@ -415,38 +473,53 @@ remedies:
   member-stopped.unconfirmed:
     check: Check that {url} is the right address for {member}, and whether it is running.
     step: If it is not, {start}.
-  voter-unwatched: >-
-    Add {detail.voters} to the members of {cluster} in the agent's configuration, or follow the member list with `discover.member-list`.
-    If you leave voters out on purpose, set the parameter committee-size.
-  member-stopped.removed: >-
-    {member} is no longer in the {term:cluster}. If it failed, add it again or replace it. To accept the smaller {term:cluster}, take it out of
-    the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
-  member-stopped.left: >-
-    {member} left the {term:cluster} gracefully, as it does for an upgrade. Start it again with its data, and stop no other {term:member} until
-    it is a voter again. If it was retired, take it out of the agent's configuration or, if it was discovered, lower the parameter committee-size.
-  member-stopped.unlisted: >-
-    {member} is not running, and is not a voter of the {term:cluster}. If it is new, start it. If it failed and was removed, bring it back
-    or replace it. To accept the smaller {term:cluster}, set the parameter committee-size to {detail.votes}.
+  voter-unwatched:
+    brief: Add {detail.voters} to the members of {cluster} in the agent's configuration.
+    step: >-
+      Add {detail.voters} to the members of {cluster} in the agent's configuration, or follow the member list with `discover.member-list`.
+      If you leave voters out on purpose, set the parameter committee-size.
+  member-stopped.removed:
+    brief: >-
+      {member} was removed from the {term:cluster}. Add it again, or take it out of the agent's configuration if that was intended.
+    step: >-
+      {member} is no longer in the {term:cluster}. If it failed, add it again or replace it. To accept the smaller {term:cluster}, take it out of
+      the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
+  member-stopped.left:
+    brief: Start {member} again with its data, unless it was retired. Stop no other {term:member} until it votes again.
+    step: >-
+      {member} left the {term:cluster} gracefully, as it does for an upgrade. Start it again with its data, and stop no other {term:member} until
+      it is a voter again. If it was retired, take it out of the agent's configuration or, if it was discovered, lower the parameter committee-size.
+  member-stopped.unlisted:
+    brief: Start or replace {member}, unless it was retired.
+    step: >-
+      {member} is not running, and is not a voter of the {term:cluster}. If it is new, start it. If it failed and was removed, bring it back
+      or replace it. To accept the smaller {term:cluster}, set the parameter committee-size to {detail.votes}.
   member-restarted.rejecting:
     check: >-
       {member} is running again, but rejects the credentials that it accepted before. It may not have caught up with its peers yet. If that
       lasts, check that it has a {term:leader} and kept its data.
   disk-stalled.inferred:
+    brief: Check that the disk of {member} on {host} has space and completes writes (`df`, `iostat -x 1 5`).
     check: >-
       Check whether the disk of {member} on {host} has space and completes writes (`df`, `iostat -x 1 5`, `dmesg | tail`). If so, check for
       overload or a stopped server process (state T in `ps -eo pid,stat,args`), and that the {term:leader} and its {term:followers} reach each other's peer ports,
       also with large packets (`ping -c 3 -M do -s 1472 {host}`).
     step: A restart does not help while a disk hangs.
   network-partition.inferred:
+    brief: >-
+      Connect from the host of {detail.follower} to the replication port of its {term:leader}. If that fails, check the network between
+      them.
     check: >-
       {detail.follower} receives nothing. Connect from its host to the replication port of its {term:leader}. If that fails, check the
       network between them. If it works, large packets are dropped (`ping -c 3 -M do -s 1472 {host}`), or the sending or receiving process
       hangs: check `ps -eo stat,args` on both hosts.
   link-one-way.inferred:
+    brief: Connect from {host} to the peer port of {detail.receiver}. If that fails, check the firewall rules on both hosts.
     check: >-
       {detail.fact}. Connect from {host} to the peer port of {detail.receiver}. If that fails, check the firewall rules on both hosts. If it
       works, read the logs of both for gossip and TLS errors.
   link-flapping.inferred:
+    brief: Run `mtr` from {host} to its peers. If no packet is lost, check the disk and memory of {member}.
     check: >-
       Run `mtr` from {host} to its peers for a minute, and check for link resets (`ip -s link`). If no packet is lost, {member} pauses
       instead: check its disk and memory (`iostat -x 1 5`, `vmstat 1`).
@@ -454,7 +527,9 @@ remedies:
   member-stopped.recovered: If the stop was not planned, {exit-log}.
   member-frozen.unreachable:
     - {if: [split-brain-risk], step: *fence}
-    - check: >-
+    - brief: &member-frozen-unreachable-brief >-
+        Run `ping -c 3 {host}`. If it replies, check the process and log of {member}; otherwise check the host's console.
+      check: >-
         Run `ping -c 3 {host}`. If there is no reply, the host of {member} is down or cut off, so check its console. If it replies,
         {process-state}.
   member-frozen.unconfirmed:
@@ -469,6 +544,9 @@ remedies:
   split-at-start.rivals:
     - if: [leader-multiple]
       restarts: named
+      brief: >-
+        If no {term:leader} steps down within a minute, save the logs and data of both sides. The full procedure then discards one side's
+        entries.
       backup: Wait one minute for one {term:leader} to step down. If none does, save the logs and data of both sides.
       destructive: Then restart {detail.leader} (SIGTERM). Entries that only its side committed are lost.
     - check: Check that one {term:leader} steps down within a minute.
@@ -477,23 +555,36 @@ remedies:
     step: >-
       Restart the members one at a time, each only when the previous one responds again. The {term:cluster} started split and has not recovered.
   member-starved.hidden:
+    brief: Run `curl -m 5 {url}` on {host}. If it responds at once, check the firewall; otherwise the host's CPU and memory.
     check: >-
       Run `curl -m 5 {url}` on {host}. If it responds at once, a firewall or route is blocking the agent from the port of that `metrics`
       URL. Otherwise check whether {member} is short of CPU or memory (`top`, `vmstat 1`, `dmesg | tail`).
-  unknown.tls: "{certificate}. If it is valid, check `ca-file`, `cert-file` and `server-name` under `tls` in the agent's configuration."
+  unknown.tls:
+    brief: *credentials-rejected-brief
+    step: >-
+      Try {member} from a client, and {certificate}. If clients work, check `ca-file`, `cert-file` and `server-name` under `tls` in the agent's
+      configuration.
   unknown.bad-response: To see what is wrong with the response, {inspect}.
-  unknown.moved: Correct the address of {member} in the agent's configuration (now {url}). Its peers reach it, so it is running.
-  unknown.hidden: >-
-    The {term:leader} commits, so a majority is running, although the agent cannot connect to {member}. Check on {host} that it accepts new
-    connections on its client and peer ports (`ss -ltn`, and the host's firewall).
+  unknown.moved:
+    brief: &unknown-moved-brief Try {member} from a client, and check its listen address (`ss -ltn`) and the firewall on {host}.
+    step: >-
+      Try {member} from a client. Its peers reach it, so it is running: check its listen address (`ss -ltn`) and the firewall on {host}. Only if
+      clients work, correct the address of {member} in the agent's configuration (now {url}).
+  unknown.hidden:
+    brief: *unknown-moved-brief
+    step: >-
+      The {term:leader} commits, so a majority is running, although the agent cannot connect to {member}. Check on {host} that it accepts new
+      connections on its client and peer ports (`ss -ltn`, and the host's firewall).
   unknown.unreachable:
     - if: [quorum-lost]
+      brief: Bring {member} back with its data. First check that its host is up with `ping -c 3 {host}`.
       step:
         - Bring {member} back with its data.
         - &host >-
           Run `ping -c 3 {host}`. If there is no reply, the host is off or rebooting, so check its console. If it replies, {member} may be
           starting: check that it runs, and read the end of its log.
-    - step: ["{member} is still not responding.", *host, A rejected peer certificate can keep it from starting.]
+    - brief: *member-frozen-unreachable-brief
+      step: ["{member} is still not responding.", *host, A rejected peer certificate can keep it from starting.]
   unknown.not-serving:
     - if: [detail.reason=cut-off]
       step: Check the network between {member} and {leader-name} in both directions (ping, firewall rules, peer certificates).
@@ -513,14 +604,22 @@ remedies:
     - if: [detail.reason=no-leader]
       step: "{member} is running and waits for a {term:leader}. Check that the other {term:members} are running and can reach it."
     - Check that {member} is running on {host} and that its network is stable (`mtr`).
-  unknown.departed: "{detail.departed} is no longer in the agent's configuration. If that was intended, wait for its conditions to clear."
-  unknown.cluster-waiting: The {term:cluster} does not serve yet. If that lasts, run `quorumwatch status {cluster}` to see why each {term:member} fails.
-  unknown.recovering: Wait for the remaining conditions to clear.
+  unknown.departed:
+    brief: &unknown-departed-brief Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
+    step: "{detail.departed} is no longer in the agent's configuration. If that was intended, wait for its conditions to clear."
+  unknown.cluster-waiting:
+    brief: *unknown-departed-brief
+    step: The {term:cluster} does not serve yet. If that lasts, run `quorumwatch status {cluster}` to see why each {term:member} fails.
+  unknown.recovering:
+    brief: *unknown-departed-brief
+    step: Wait for the remaining conditions to clear.
   unknown.restored: The agent has just restarted and is checking the evidence again. Read this incident again in 10 seconds.
 
-  cluster-not-ready: >-
-    Check whether {cluster} serves requests. `quorumwatch status {cluster}` shows what is not ready. If its state is stale, make sure that
-    the agent's configuration lists every {term:member} and that `quorumwatch check --live FILE` reaches them.
+  cluster-not-ready:
+    brief: Try {cluster} from a client, and run `quorumwatch status {cluster}` to see what is not ready.
+    step: >-
+      Check whether {cluster} serves requests. `quorumwatch status {cluster}` shows what is not ready. If its state is stale, make sure that
+      the agent's configuration lists every {term:member} and that `quorumwatch check --live FILE` reaches them.
   cluster-not-ready.recovered: The {term:cluster} is ready again. Check the logs of its {term:members} for the time of the outage.
   certificate-expiring:
     - if: [detail.client_certificate]
@@ -529,10 +628,13 @@ remedies:
         Afterwards run `quorumwatch check --live FILE`.
     - if: [detail.client_port, detail.expires_at]
       step: The certificate of the client port of {member} is valid until {detail.expires_at}. Renew it, and make the server load the new one.
-    - &renew Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
-  certificate-expired.client-port: >-
-    Renew the expired certificate of the client port of {member}, and make the server load the new one. Do not restart any member before its
-    certificate is renewed, because that ends the connections that still work.
+    - brief: Renew the certificate of {member} before {detail.expires_at}.
+      step: &renew Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
+  certificate-expired.client-port:
+    brief: Renew the certificate of the client port of {member}, and make the server load it. Restart no member before that renewal.
+    step: >-
+      Renew the expired certificate of the client port of {member}, and make the server load the new one. Do not restart any member before its
+      certificate is renewed, because that ends the connections that still work.
   certificate-expiring.first:
     - step: [*renew, "If that one is valid for longer, renew the agent's client certificate (`tls.cert-file`)."]
   split-brain-risk: *fence
@@ -541,6 +643,7 @@ remedies:
   crash-loop: To find out why it keeps exiting, {exit-log}. No action is needed if you restarted it yourself.
   client-check-failing:
     - if: [detail.fault=rate_limit]
+      brief: Try {member} from a client on another host, because it limits the rate of the agent's requests.
       step: >-
         {member} limits the rate of requests, and rejects the {detail.check} check: "{detail.error}". Test a client on another host. If it is
         rejected too, raise the server's rate limit or stop the client that uses it up. Otherwise raise the limit for the agent's address.
@@ -560,14 +663,19 @@ remedies:
       step: >-
         Other clients write through {member}, but the {detail.check} check fails: "{detail.error}". Check whether a new client can connect,
         from the agent's host and from another.
-    - >-
-      The {detail.check} check through {member} used to pass, and now fails: "{detail.error}". Clients may be affected too, so test one.
-      Then check for expired credentials (`bearer-token-file`, `basic-auth` or `tls`, also under `write-check`), and for
-      recent changes to access rules and connection limits.
+    - brief: >-
+        Try {member} from a client, because the {detail.check} check now fails with "{detail.error}". If clients work, check the agent's
+        credentials.
+      step: >-
+        The {detail.check} check through {member} used to pass, and now fails: "{detail.error}". Clients may be affected too, so test one.
+        Then check for expired credentials (`bearer-token-file`, `basic-auth` or `tls`, also under `write-check`), and for
+        recent changes to access rules and connection limits.
   connections-failing:
     - if: [detail.accepting]
+      brief: *unknown-departed-brief
       step: New connections to {member} succeed again. Wait for the condition to clear.
     - if: [detail.unanswered]
+      brief: Check whether {member} on {host} is at its file descriptor limit (/proc/PID/limits). Otherwise check the firewall.
       step: >-
         New connections to {member} hang, as they do at its file descriptor limit. On {host}, compare `ls /proc/PID/fd | wc -l` with
         /proc/PID/limits. At the limit, close the clients that leak connections (`ss -tn`) or raise LimitNOFILE. Otherwise check the firewall.
@@ -576,15 +684,18 @@ remedies:
     - if: [detail.failure=dns]
       step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
     - if: [detail.error]
+      brief: Try {member} from a client on another host, because the agent's connections fail with "{detail.error}".
       step: >-
         The agent's new connections to {member} fail: "{detail.error}". Clients may be affected too, so test one from another host. Then check
         its open connections (`ss -s` on {host}), its limits per client and its file descriptor limit (LimitNOFILE).
     - Check the open connections (`ss -s`) and the file descriptor limit of {member} on {host}. At the limit, close idle connections or raise LimitNOFILE.
 
   # First steps of conditions that have several possible causes. The runbook page and Prometheus alerts show them, and an incident whose cause is unknown.
-  member-down.first: >-
-    Check that {member} is running on {host}, then run `curl -m 5 {url}` from the agent's host, with the agent's credentials. A refused
-    connection means that nothing listens on that port, and a timeout that it is frozen or cut off.
+  member-down.first:
+    brief: Check that {member} is running on {host}, and listens at {url}.
+    step: >-
+      Check that {member} is running on {host}, then run `curl -m 5 {url}` from the agent's host, with the agent's credentials. A refused
+      connection means that nothing listens on that port, and a timeout that it is frozen or cut off.
   member-not-serving.first: "Read the log of {member}, then check its disk and its network path to the {term:leader}."
   no-serving-member.first: "Run `quorumwatch status` to see why each {term:member} fails, then check their disks (`df`) and certificates."
   member-hung.first: "{process-state}."
@@ -601,8 +712,9 @@ remedies:
   leader-absent.first: &election Check that a majority of the {term:members} is running and that they can reach each other.
   election-fruitless.first: *election
   leader-multiple.first: Check the network between the {term:members} that report being the {term:leader}.
-  outages-repeated.first: >-
+  outages-repeated.first: &outages >-
     Read the logs of the recent {term:leaders} around each outage, and check their hosts for pauses and killed processes (`dmesg -T`).
+  outages-repeated: *outages
   leader-churn.first: Check the disk latency (`iostat -x 1 5`), CPU load and packet loss of the recent {term:leaders}.
   history-diverging.first: &history Stop the clients that write, and keep the logs and data of every {term:member} before you restart any.
   history-rewritten.first: *history

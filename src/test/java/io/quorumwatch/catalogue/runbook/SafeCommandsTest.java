@@ -65,6 +65,25 @@ class SafeCommandsTest {
     }
 
     @Test
+    void aMessageShowsNoPartOfADestructiveProcedure() {
+        Profiles profiles = Profiles.load();
+        List<Remedy> destructive = profiles.names().stream()
+                .flatMap(name -> Runbook.of(profiles.profile(name).catalogue()).remedies().entrySet().stream())
+                .filter(entry -> !entry.getKey().endsWith(Runbook.NOTE))
+                .flatMap(entry -> entry.getValue().stream())
+                .filter(Remedy::destructive)
+                .toList();
+
+        assertThat(destructive).isNotEmpty().allSatisfy(remedy -> {
+            assertThat(remedy.brief())
+                    .as(remedy.template())
+                    .isNotEmpty()
+                    .doesNotContain("aside", "empty data", "{restart}");
+            assertThat(changes(remedy.firstStep())).isEmpty();
+        });
+    }
+
+    @Test
     void noCommandChangesAnythingAfterOneOfItsCallsFailed() throws IOException {
         List<String> commands = remedies().stream()
                 .flatMap(SafeCommandsTest::changes)

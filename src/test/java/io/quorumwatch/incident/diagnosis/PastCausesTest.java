@@ -3,6 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.RankedCause;
 import java.util.List;
 import java.util.Objects;
@@ -39,6 +40,48 @@ class PastCausesTest {
                 .link("m3", "m2", true)
                 .passes(12);
         assertThat(causes(news())).containsExactly("unknown");
+    }
+
+    @Test
+    void aResolutionLeavesOutAMemberThatWasBackBeforeTheOutage() {
+        committee.firesFor("m1", "fsync-slow");
+        committee.refuses("m2").bonds(1, "m1", "m3").passes(12).firesFor("m2", "member-down");
+        assertThat(news().firstCause().subjects()).containsExactly("m2");
+        committee.answers("m2").bonds(2, "m1", "m2", "m3").passes(20).calms("member-down", "m2");
+        assertThat(news().resolved()).isFalse();
+
+        committee
+                .passes(50)
+                .refuses("m3")
+                .bonds(1, "m1", "m2")
+                .passes(12)
+                .firesFor("m3", "member-down")
+                .fires("round-stall");
+        assertThat(news().severity().pages()).isTrue();
+        committee
+                .answers("m3")
+                .bonds(2, "m1", "m2", "m3")
+                .passes(20)
+                .calms("member-down", "m3")
+                .calms("round-stall", null)
+                .calms("fsync-slow", "m1");
+
+        Incident resolved = news();
+        assertThat(resolved.resolved()).isTrue();
+        assertThat(resolved.firstCause().subjects()).containsExactly("m3");
+    }
+
+    @Test
+    void aFailureKeepsItsStartWhenTheAgentRestarts() {
+        committee.refuses("m2").bonds(1, "m1", "m3").passes(12).firesFor("m2", "member-down");
+        List<IncidentFact> refusing = news().facts().stream()
+                .filter(fact -> fact.kind() == IncidentFact.Kind.REFUSING)
+                .toList();
+
+        committee.agentRestarts().passes(30).firesFor("m2", "member-down");
+        var unused = committee.ledger.evaluate(committee.now());
+
+        assertThat(refusing).hasSize(1).isSubsetOf(committee.ledger.open().facts());
     }
 
     @Test

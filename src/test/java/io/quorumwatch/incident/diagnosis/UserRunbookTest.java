@@ -117,7 +117,7 @@ class UserRunbookTest {
                 .results()
                 .map(match -> match.group(1))
                 .toList();
-        assertThat(examples).hasSize(5);
+        assertThat(examples).hasSize(6);
         Case.of(load(examples.get(0)), 3)
                 .firesFor("m2", "fsync-slow")
                 .ranking()
@@ -127,17 +127,25 @@ class UserRunbookTest {
                 .ranking()
                 .advises("network-slow", "network dashboard")
                 .saysNothingOf("another rack");
-        Case.of(load(examples.get(2)), 3)
+        Case fragmented = Case.of(load(examples.get(2)), 3).firesFor("m2", "database-fragmented");
+        assertThat(fragmented
+                        .ledger
+                        .evaluate(fragmented.now())
+                        .firstCause()
+                        .firstStep()
+                        .text())
+                .isEqualTo("Ask the storage team for a defragmentation of m2.");
+        Case.of(load(examples.get(3)), 3)
                 .firesFor("m2", "revision-diverged")
                 .ranking()
                 .advises(
                         "revision-diverged",
                         "from m1. Continue only if the backup succeeded, and stop at any unexpected error. Replace the volume of m2.");
-        CaseFile throttled = Case.of(load(examples.get(3)), 3).file();
+        CaseFile throttled = Case.of(load(examples.get(4)), 3).file();
         assertThat(Headlines.of(throttled.plan().catalogue())
                         .render(throttled, "disk-slow", List.of("m2"), Candidate.Phase.ENDED))
                 .isEqualTo("the volume of m2 was throttled");
-        assertThat(Runbook.of(load(examples.get(4))).isSharedWith("database-growing", "learner"))
+        assertThat(Runbook.of(load(examples.get(5))).isSharedWith("database-growing", "learner"))
                 .isTrue();
     }
 
@@ -152,6 +160,8 @@ class UserRunbookTest {
                 "remedies: {disk-slow: [{if: sunny, step: x}, y]} | healthy-majority",
                 "remedies: {disk-slow: [{backup: b, destructive: x}, y]} | without an observed precondition",
                 "remedies: {disk-slow: [{if: healthy-majority, destructive: x}, y]} | without a backup",
+                "remedies: {disk-slow: {brief: '{start}', check: x}} | a brief of a check",
+                "remedies: {disk-slow: {brief: '{restart}', step: x}} | may not be safe as a first action",
                 "causes: {mine: {summary: s, when: partition}} | the next step for this cause",
                 "causes: {mine: {summary: s, explains: nothing, remedy: r}} | unknown condition or symptom group",
                 "causes: {mine: {summary: s, before: mine, remedy: r}} | unknown cause",

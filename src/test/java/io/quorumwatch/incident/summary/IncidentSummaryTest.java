@@ -3,6 +3,7 @@ package io.quorumwatch.incident.summary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Durations;
+import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Incident;
@@ -12,6 +13,7 @@ import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
@@ -99,6 +101,79 @@ class IncidentSummaryTest {
                         none));
 
         assertThat(new IncidentSummary(incident(), PLAN).nextSteps()).isEqualTo("Fence.\nCheck.\nInspect.");
+        assertThat(message().step()).isEqualTo("Fence.");
+    }
+
+    @Test
+    void aMessageSaysStoppedOnlyWithASecondWitness() {
+        add(Kind.REFUSING, null, "m1");
+        causes = List.of(
+                cause("member-stopped", "m1 has stopped", "member-down", "m1").asProven());
+        assertThat(message().title()).isEqualTo("kv is serving, but m1 refuses connections");
+
+        add(Kind.LOST_BY_PEERS, null, "m1");
+        assertThat(message().title()).isEqualTo("kv is serving, but m1 has stopped");
+    }
+
+    @Test
+    void aLongFaultMovesOutOfTheTitleAndDisplacesNoLossOfData() {
+        String fault = "m".repeat(120) + " has stopped";
+        add(Kind.ERROR, "too many requests", "m2");
+        conditions = List.of("member-down", "history-rewritten");
+        impact = new Impact(Service.NOT_SERVING, Map.of(), new Impact.Voters(3, 1, 2));
+        causes = List.of(cause("member-stopped", fault, "member-down").asProven());
+        String loss = Prose.clause(PLAN.text().summary("history-rewritten", null));
+
+        assertThat(message().title()).isEqualTo("kv is down");
+        assertThat(message().facts()).containsExactly(fault + ".", "Also, " + loss + ".");
+    }
+
+    @Test
+    void aPageForShortOutagesStatesTheirCountAndTotal() {
+        durations = new Durations(36_000, 200_000, 0, 3);
+        for (Service service : List.of(Service.SERVING, Service.NOT_SERVING, Service.UNKNOWN)) {
+            impact = new Impact(service, Map.of());
+            assertThat(message().title()).contains("(3 outages, 36 s in total)");
+        }
+    }
+
+    @Test
+    void aMessageOrdersNoRefusedRestartAndPointsToTheProcedure() {
+        causes = List.of(stopped(new FirstStep("Restart m1.", true, false)).withNote("Restore m2 first."));
+
+        assertThat(message().step()).isEqualTo("Restore m2 first. Read the full procedure before any restart.");
+        assertThat(message().details()).isEqualTo("Full procedure: `quorumwatch explain kv`");
+    }
+
+    @Test
+    void theStepThatRestoresServiceLeads() {
+        causes = List.of(stopped(FirstStep.of("Add m1 again.")), stopped(new FirstStep("Start m2.", false, true)));
+
+        assertThat(message().step()).isEqualTo("Start m2.");
+    }
+
+    private static RankedCause stopped(FirstStep step) {
+        List<String> none = List.of();
+        return new RankedCause(
+                "member-stopped",
+                Likelihood.LIKELY,
+                none,
+                none,
+                none,
+                none,
+                step.text(),
+                List.of("member-down"),
+                false,
+                "a member has stopped",
+                false,
+                false,
+                none,
+                true,
+                step);
+    }
+
+    private Message message() {
+        return new MessageComposer(new IncidentSummary(incident(), PLAN)).compose("");
     }
 
     @Test

@@ -4,15 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.cli.CliHarness.Ended;
+import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.AlertmanagerServer;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.Programs;
 import io.quorumwatch.testing.process.WorkDirectory;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +75,7 @@ class EmailIT {
         assertThat(mail.getBoolean("tls")).isEqualTo(encrypted);
         assertThat(header(mail, "From")).isEqualTo("Quorumwatch <watch@example.org>");
         assertThat(mail.getString("text")).contains("No action is needed.", "note=<b>\u00e9");
-        assertThat(mail.getString("html")).contains("<b>Next step</b>", "note=&lt;b&gt;\u00e9");
+        assertThat(mail.getString("html")).contains("<b>Next:</b>", "note=&lt;b&gt;\u00e9");
     }
 
     @ParameterizedTest
@@ -117,8 +124,8 @@ class EmailIT {
                                 .isEqualTo(200));
                 etcd.kill(0);
                 etcd.kill(1);
-                firing = awaitMail("greylisted", "[Firing (page)] Quorumwatch incident kv-");
-                JsonObject failure = awaitMail("greylisted", "incident agent-");
+                firing = awaitMail("greylisted", "(page)] kv is down");
+                JsonObject failure = awaitMail("greylisted", "] agent");
                 assertThat(failure.getString("text")).contains("deleted@example.org", "SMTP 550 5.1.1");
                 assertThat(header(failure, "References")).isNotEqualTo(header(firing, "References"));
                 assertThat(agent.stop()).isEqualTo(AgentProcess.TERMINATED);
@@ -127,7 +134,7 @@ class EmailIT {
             etcd.restart(0);
             etcd.restart(1);
             try (AgentProcess restarted = AgentProcess.run(configuration)) {
-                JsonObject resolved = awaitMail("greylisted", "[Resolved] Quorumwatch incident kv-");
+                JsonObject resolved = awaitMail("greylisted", "[Resolved] kv has recovered");
 
                 assertThat(events("deferred")).hasSize(1);
                 assertThat(header(firing, "To")).isEqualTo("deleted@example.org, greylisted@example.org");
@@ -135,6 +142,69 @@ class EmailIT {
                 assertThat(header(resolved, "Message-ID")).isNotEqualTo(header(firing, "Message-ID"));
             }
         }
+    }
+
+    /** Alertmanager and the mail server are real. Slack and PagerDuty are mocks. */
+    @Test
+    void alertmanagerSendsTheMessageWithTheManualsTemplates() throws Exception {
+        Vertx vertx = Vertx.vertx();
+        MockReceiver hooks = new MockReceiver(vertx, new SystemClock(), new HttpServerOptions());
+        try (EtcdCluster etcd = EtcdCluster.start(3);
+                AlertmanagerServer alertmanager = AlertmanagerServer.start(manualReceivers(hooks));
+                AgentProcess agent = AgentProcess.run(etcd.quickConfiguration("kv") + "notify: {alertmanagers: ['"
+                        + alertmanager.address() + "']}\n")) {
+            Eventually.passes(
+                    "the cluster is ready",
+                    Waiting.LIMIT,
+                    () -> assertThat(agent.http().get("/health/kv").status()).isEqualTo(200));
+            etcd.kill(0);
+            etcd.kill(1);
+
+            String title = "Firing (page): kv is down";
+            JsonObject mail = awaitMail("ops", title);
+            JsonObject slack =
+                    awaitPost(hooks, "/chat", title).getJsonArray("attachments").getJsonObject(0);
+            JsonObject page = awaitPost(hooks, "/pager", title).getJsonObject("payload");
+
+            assertThat(List.of(slack.getString("title"), slack.getString("fallback"), page.getString("summary")))
+                    .allMatch(text -> text.startsWith(title));
+            assertThat(List.of(
+                            mail.getString("text"),
+                            mail.getString("html"),
+                            slack.getString("text"),
+                            page.getJsonObject("custom_details").getString("firing")))
+                    .allSatisfy(
+                            text -> assertThat(text).contains("Next:", "quorumwatch explain kv", "/#/incidents/kv-"));
+        } finally {
+            Waiting.await(vertx.close());
+        }
+    }
+
+    private String manualReceivers(MockReceiver hooks) throws IOException {
+        String manual = Files.readString(Path.of("src/docs/alerting.md"));
+        int start = manual.indexOf("templates: [");
+        return "global: {smtp_require_tls: false, pagerduty_url: '" + hooks.url("/pager") + "'}\n"
+                + manual.substring(start, manual.indexOf("```", start))
+                        .replace(
+                                "quorumwatch.tmpl",
+                                Path.of("conf/alertmanager/quorumwatch.tmpl")
+                                        .toAbsolutePath()
+                                        .toString())
+                        .replace("group_wait: 5s", "group_wait: 5s\n  group_interval: 1s\n  repeat_interval: 5s")
+                        .replace("https://hooks.example.org", hooks.url(""))
+                        .replace("smtp.example.org:587", "127.0.0.1:" + ports.get(SERVERS.indexOf("PLAIN")));
+    }
+
+    private static JsonObject awaitPost(MockReceiver hooks, String path, String text) {
+        return Eventually.found(
+                "a request to " + path,
+                Waiting.LIMIT,
+                () -> hooks.requests().stream()
+                        .filter(request ->
+                                request.uri().equals(path) && request.body().contains(text))
+                        .map(MockReceiver.Request::json)
+                        .findFirst()
+                        .orElse(null));
     }
 
     private String notify(String to, String settings) {
