@@ -182,14 +182,15 @@ final class IncidentConditions {
         }
     }
 
-    /** Whether the verdict pages again within its recovery period. */
-    boolean isReturningPage(Verdict verdict) {
+    /** Whether the verdict begins to page for a partition, or pages again within its recovery period after an outage. */
+    boolean mayPrecedeOutage(Verdict verdict) {
+        if (!verdict.firing() || verdict.recovering() || !verdict.severity().pages()) {
+            return false;
+        }
         ConditionState known = states.get(verdict.topic());
-        return known != null
-                && known.isRecovering()
-                && verdict.firing()
-                && !verdict.recovering()
-                && verdict.severity().pages();
+        boolean paging = known != null && known.firing() && known.severity().pages();
+        return (!paging && Condition.PARTITION.isOf(verdict))
+                || (outage != null && known != null && known.isRecovering());
     }
 
     /** Returns the verdict; if it has become unknown, as it was while it fired. */

@@ -278,7 +278,7 @@ public final class IncidentLifecycle {
                 file.state(),
                 readiness,
                 firing,
-                firing.stream().anyMatch(conditions::isReturningPage),
+                firing.stream().anyMatch(conditions::mayPrecedeOutage),
                 expectsOutage(now),
                 now);
         IncidentCondition notReady = outage.condition(now);

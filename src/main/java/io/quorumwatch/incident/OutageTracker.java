@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.Service;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
@@ -85,14 +86,14 @@ final class OutageTracker {
      * Evaluates the cluster.
      *
      * @param others its firing verdicts
-     * @param pageReturned whether one of them is a page that was in its recovery period
+     * @param earlyPage whether one of them has just begun to page, and belongs to the outage if clients are failing
      * @param expected whether a maintenance window expects an outage
      */
     void evaluate(
             ClusterState state,
             Readiness readiness,
             List<Verdict> others,
-            boolean pageReturned,
+            boolean earlyPage,
             boolean expected,
             Instant now) {
         WatchPlan plan = state.plan();
@@ -103,9 +104,8 @@ final class OutageTracker {
         }
         watchedSince = Instants.earlier(Objects.requireNonNullElse(watchedSince, now), now);
         accountedUntil = expected ? now : Instants.earlier(accountedUntil, now);
-        OutageSigns signs = pageReturned && isRelapse(state, now)
-                ? OutageSigns.PAGING
-                : OutageSigns.of(state, readiness, others, now);
+        OutageSigns signs =
+                earlyPage && isFailing(state, now) ? OutageSigns.PAGING : OutageSigns.of(state, readiness, others, now);
         if (signs.present()) {
             servingSince = null;
             interruption = Objects.requireNonNullElseGet(interruption, () -> new Interruption(now, false));
@@ -128,10 +128,10 @@ final class OutageTracker {
         }
     }
 
-    private boolean isRelapse(ClusterState state, Instant now) {
-        return outage != null
-                && outage.endedWithin(state.plan().flapPeriod(), now)
-                && state.timeline().isDown();
+    /** An agent that has just taken over has no downtime yet, but has scraped every member without finding proof of service. */
+    private static boolean isFailing(ClusterState state, Instant now) {
+        return state.timeline().isDown()
+                || (state.allScraped() && state.service(now).reason() == Service.Reason.NOT_SCRAPED);
     }
 
     private void pageIfDue(

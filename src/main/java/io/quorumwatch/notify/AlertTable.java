@@ -198,7 +198,7 @@ final class AlertTable {
     /** Until the alert that this one replaces is resolved, its acknowledgement covers every later trigger with its key. */
     private void resolveEarlierOutage(Delivery delivery, Alert next) {
         Alert before = delivery.alert;
-        if (delivery.opened && (before.resolved() || !Objects.equals(before.outageStart(), next.outageStart()))) {
+        if ((delivery.opened && before.resolved()) || !Objects.equals(before.outageStart(), next.outageStart())) {
             Alert resolved = before.resolved()
                     ? before
                     : before.resolve(

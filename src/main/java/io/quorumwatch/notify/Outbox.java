@@ -281,7 +281,9 @@ final class Outbox {
         }
         receipts.confirm(cluster);
         for (Delivery earlier : resolutionsBefore(delivery)) {
-            if (sentHere || !settleByReceipts(earlier)) {
+            // The alert that an escalation replaces has another key, so its resolution can still follow.
+            boolean sameKey = Objects.equals(earlier.alert.outageStart(), delivery.alert.outageStart());
+            if (sameKey && (sentHere || !settleByReceipts(earlier))) {
                 table.drop(earlier, "a later incident could not wait for it");
             }
         }

@@ -181,8 +181,8 @@ final class ReplayedAgent {
         pause(pause);
     }
 
-    HealthReport health() {
-        return aggregation.health().report(now);
+    HealthState health() {
+        return aggregation.health();
     }
 
     /** Evaluates at every deadline before the given time. */

@@ -140,7 +140,7 @@ final class OutageSimulation {
                     .containsOnly(0L);
         }
         for (ModelEvaluation evaluation : evaluations()) {
-            boolean ready = Readiness.of(evaluation.health(), "kv").ready();
+            boolean ready = Readiness.of(evaluation.health(now()), "kv").ready();
             if (etcd.downFor() > Math.min(tolerance() + pollSeconds, MAX_UNPROVEN_SECONDS)) {
                 assertThat(ready).as("status 200 in an outage").isFalse();
             } else if (servingFor > tolerance() && !isDisturbed()) {

@@ -41,6 +41,8 @@ class OutageSimulationTest {
     private static final int UNSEEN_PAGE_SECONDS = 80;
     private static final int FLAP_SECONDS = 120;
 
+    private static final List<Integer> REGRESSIONS = List.of(33, 57, 63, 88, 107, 113, 214, 732, 2082);
+
     private OutageSimulation simulation;
     private int outages;
 
@@ -54,7 +56,10 @@ class OutageSimulationTest {
     /** Any 35 in a row combine each scenario with each disturbance. {@code -Dseed=N,M} repeats some. */
     static IntStream seeds() {
         String chosen = System.getProperty("seed");
-        return chosen == null ? Seeds.first(35) : Stream.of(chosen.split(",")).mapToInt(Integer::parseInt);
+        return chosen == null
+                ? IntStream.concat(Seeds.first(14), REGRESSIONS.stream().mapToInt(seed -> seed))
+                        .distinct()
+                : Stream.of(chosen.split(",")).mapToInt(Integer::parseInt);
     }
 
     @ParameterizedTest(name = "seed {0}")

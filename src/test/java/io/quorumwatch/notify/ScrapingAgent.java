@@ -153,6 +153,9 @@ final class ScrapingAgent implements LocalMonitor {
     }
 
     private void scrape() {
+        if (lagMillis > 0) {
+            evaluation().ifPresent(each -> each.reportLag(now()));
+        }
         IntStream.range(0, EtcdModel.MEMBERS)
                 .forEach(member -> after(
                         1 + random.nextInt(30),
@@ -183,7 +186,7 @@ final class ScrapingAgent implements LocalMonitor {
                 scrapes.get(true),
                 scrapes.get(false),
                 snapshot.freshFor(),
-                Aggregate.of(Aggregate.partOf(evaluation.health(), cluster), now(), Map.of()),
+                Aggregate.of(Aggregate.partOf(evaluation.health(now()), cluster), now(), Map.of()),
                 JsonObject.of("name", cluster),
                 evaluation.incident(),
                 verdicts(),

@@ -3,6 +3,7 @@ package io.quorumwatch.replay;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -13,6 +14,7 @@ import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.Profiles;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -81,8 +83,13 @@ public final class ModelEvaluation {
         return agent.snapshot(cluster.name());
     }
 
-    public HealthReport health() {
-        return agent.health();
+    public HealthReport health(Instant now) {
+        return agent.health().report(now);
+    }
+
+    /** Sets the component by which an agent reports that it is short of CPU. */
+    public void reportLag(Instant now) {
+        agent.health().note("lag", HealthStatus.AFFECTED, "lagging", Map.of(), now);
     }
 
     public @Nullable Incident incident() {
