@@ -124,12 +124,12 @@ remedies:
   member-frozen: &frozen
     - if: [split-brain-risk]
       brief: &split-brain-risk-brief >-
-        Keep clients away from {member}, which may still accept writes, or power off {host}. Rejoining discards its newer writes, so copy
-        its data first.
+        Keep clients away from {member} now, or power off {host}: this replaced primary may still accept writes. Copy its data before rejoining
+        discards them.
       step: &fence >-
         {member} was the primary and may still accept writes. Keep clients away from it, or power off {host}, until it has rejoined as a
         replica.
-    - brief: Unless Patroni is being shut down on {host}, check that the host is up and read the end of its Patroni log.
+    - brief: Check that {host} is up, and read the end of its Patroni log. A normal shutdown looks the same.
       check: >-
         If Patroni is being stopped on {host}, wait: it does not respond while it shuts down. Otherwise check that the host is up, and
         read the end of the Patroni log there.

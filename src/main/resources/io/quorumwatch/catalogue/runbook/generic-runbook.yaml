@@ -545,8 +545,8 @@ remedies:
     - if: [leader-multiple]
       restarts: named
       brief: >-
-        If no {term:leader} steps down within a minute, save the logs and data of both sides. The full procedure then discards one side's
-        entries.
+        If more than one {term:leader} is left after a minute, stop writes and save their logs and data. The full procedure then discards one
+        side's entries.
       backup: Wait one minute for one {term:leader} to step down. If none does, save the logs and data of both sides.
       destructive: Then restart {detail.leader} (SIGTERM). Entries that only its side committed are lost.
     - check: Check that one {term:leader} steps down within a minute.
