@@ -58,7 +58,8 @@ public record EagerMetricsFactory(MeterRegistry registry) implements VertxMetric
      * under which an application may look it up.
      */
     private io.vertx.core.spi.metrics.VertxMetrics stockMetrics(VertxOptions options) {
-        VertxOptions own = new VertxOptions(options);
+        // A copy loses the Micrometer settings unless they are set again.
+        VertxOptions own = new VertxOptions(options).setMetricsOptions(options.getMetricsOptions());
         synchronized (EagerMetricsFactory.class) {
             if (options.getMetricsOptions() instanceof MicrometerMetricsOptions metrics
                     && BackendRegistries.getNow(metrics.getRegistryName()) != null) {
