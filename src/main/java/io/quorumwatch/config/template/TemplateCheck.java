@@ -53,7 +53,7 @@ record TemplateCheck(String name, String source, Map<String, String> variables) 
             BodyTemplate template = new BodyTemplate(name, source, variables);
             int unused = unusedTexts();
             for (int present = (1 << (OPTIONAL_TEXTS.size() + FLAGS.size())) - 1; present >= 0; present--) {
-                if ((present & unused) != 0) {
+                if ((present & unused) != unused) {
                     continue;
                 }
                 Map<String, Object> message = sample(present);
