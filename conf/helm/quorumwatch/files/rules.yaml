@@ -786,7 +786,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Nodes disagree about a message on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'The source chain''s node does not have the referenced log, but does not call that block safe. It may be on an abandoned fork. This text quotes default thresholds; the cluster''s may differ. Compare the hash of the referenced block on the source chain''s node and on an independent node before you act on the message. If the hashes differ, fix the source node''s sync. If they match, the message is invalid: enable the interop filter''s failsafe. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: 'The source chain''s node does not have the referenced log, but conflicts with another node or does not call that block safe. It may be on an abandoned fork. This text quotes default thresholds; the cluster''s may differ. Compare the hash of the referenced block on the source chain''s node and on an independent node before you act on the message. If the hashes differ, fix the source node''s sync. If they match, the message is invalid: enable the interop filter''s failsafe. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchNotifierFailing
         expr: quorumwatch:condition_firing:alerting{condition="notifier-failing"}
         labels:
