@@ -8,6 +8,7 @@ import io.quorumwatch.state.ServiceTimeline.Period;
 import io.quorumwatch.state.ServiceTimeline.Totals;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class ServiceTimeTest {
         Map<String, Double> before = seconds(0, 0, 0);
         Kind kind = Kind.SERVING;
         for (int second = 1; second < 5000; second++) {
-            kind = random.nextInt(15) == 0 ? Kind.values()[random.nextInt(3)] : kind;
+            kind = random.nextInt(15) == 0 ? List.of(Kind.values()).get(random.nextInt(3)) : kind;
             Instant now = Instant.ofEpochSecond(second);
             timeline = timeline.with(new Period(kind, now.minusSeconds(random.nextInt(10)), now, "", null));
 

@@ -42,7 +42,8 @@ class ServiceNeedsTest {
     void roundsProveThatAServerHasOnlyLostItsMetricsPort() {
         Replayed replayed = Replayed.of("findings/zipnet/no-metrics-port-modelled");
 
-        assertThat(replayed.incidentAt(30).impact().service()).isEqualTo(Impact.Service.SERVING);
+        // The first round after its restart is at second 30.
+        assertThat(replayed.incidentAt(32).impact().service()).isEqualTo(Impact.Service.SERVING);
         assertThat(replayed.healthBetween(10, Replayed.END)).allMatch(HealthStatus::healthy);
     }
 

@@ -225,10 +225,11 @@ class PlannedWorkTest {
                 .bonds(0, "m1", "m3")
                 .passes(3)
                 .fires("partition", null, Severity.PAGE, Map.of("missing_edges", List.of("m1->m3")));
-        assertThat(told()).containsExactly("partition");
+        assertThat(told()).containsExactly("partition", "cluster-not-ready");
         committee.fires("partition", null, Severity.PAGE, Map.of("missing_edges", List.of()));
         var unused = review();
-        assertThat(told(Objects.requireNonNull(committee.ledger.open()))).containsExactly("partition");
+        assertThat(told(Objects.requireNonNull(committee.ledger.open())))
+                .containsExactly("partition", "cluster-not-ready");
     }
 
     @Test
