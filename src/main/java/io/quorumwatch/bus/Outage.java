@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param repeated whether another outage ended in the hour before it
  * @param proven whether the cluster has been seen to fail; otherwise the agent only cannot see it
  * @param intermittent whether the cluster has served since the person was last woken, but not for long enough to end the outage
+ * @param servingSince since when the cluster has served again while the outage stays open; otherwise null
  * @param escalatedAt when it last got so much worse that it woke the person again; null if it has not
  * @param endedAt null while it lasts
  */
@@ -22,6 +23,7 @@ public record Outage(
         boolean repeated,
         boolean proven,
         boolean intermittent,
+        @Nullable Instant servingSince,
         @Nullable Instant escalatedAt,
         @Nullable Instant endedAt) {
 
@@ -33,13 +35,14 @@ public record Outage(
 
     public Outage {
         startedAt = startedAt.truncatedTo(ChronoUnit.MILLIS);
+        servingSince = servingSince == null ? null : servingSince.truncatedTo(ChronoUnit.MILLIS);
         escalatedAt = escalatedAt == null ? null : escalatedAt.truncatedTo(ChronoUnit.MILLIS);
         endedAt = endedAt == null ? null : endedAt.truncatedTo(ChronoUnit.MILLIS);
     }
 
     /** A first outage. */
     public static Outage starting(Instant at, boolean proven) {
-        return new Outage(at, false, proven, false, null, null);
+        return new Outage(at, false, proven, false, null, null, null);
     }
 
     /** Returns the incident's outage, or null if it has had none. An agent before 0.6.0 reports only the condition. */
@@ -50,7 +53,8 @@ public record Outage(
         return incident.conditions().stream()
                 .filter(each ->
                         each.condition().equals(CONDITION) && each.severity().pages())
-                .map(each -> new Outage(each.since(), false, true, false, null, each.firing() ? null : incident.at()))
+                .map(each ->
+                        new Outage(each.since(), false, true, false, null, null, each.firing() ? null : incident.at()))
                 .findFirst()
                 .orElse(null);
     }
@@ -72,21 +76,21 @@ public record Outage(
     /** Returns this outage as the successor of another. */
     public Outage after(@Nullable Outage previous) {
         boolean repeats = repeated || (previous != null && previous.endedWithin(REPEAT_PERIOD, startedAt));
-        return new Outage(startedAt, repeats, proven, intermittent, escalatedAt, endedAt);
+        return new Outage(startedAt, repeats, proven, intermittent, servingSince, escalatedAt, endedAt);
     }
 
-    /** Returns this outage after the cluster has served for a moment. */
-    public Outage interrupted() {
-        return new Outage(startedAt, repeated, proven, true, escalatedAt, endedAt);
+    /** Returns this outage with a cluster that has served since the given time, or with null, that has failed again. */
+    public Outage withServingSince(@Nullable Instant since) {
+        return new Outage(startedAt, repeated, proven, intermittent || since != null, since, escalatedAt, endedAt);
     }
 
     /** Returns this outage with a new alert, which wakes the person again. */
     public Outage escalated(boolean nowProven, Instant at) {
-        return new Outage(startedAt, repeated, nowProven, false, at, null);
+        return new Outage(startedAt, repeated, nowProven, false, null, at, null);
     }
 
     /** Returns this outage ended, unless it already has. */
     public Outage ended(Instant at) {
-        return open() ? new Outage(startedAt, repeated, proven, intermittent, escalatedAt, at) : this;
+        return open() ? new Outage(startedAt, repeated, proven, intermittent, null, escalatedAt, at) : this;
     }
 }

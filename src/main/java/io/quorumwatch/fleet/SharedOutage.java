@@ -44,6 +44,14 @@ final class SharedOutage {
         if ((reported.proven() && !shared.proven()) || (shared.intermittent() && later && !reported.intermittent())) {
             return shared.escalated(reported.proven(), reported.alertStart());
         }
-        return reported.intermittent() ? shared.interrupted() : shared;
+        boolean stillServes = shared.servingSince() != null && reported.servingSince() != null;
+        return new Outage(
+                shared.startedAt(),
+                shared.repeated(),
+                shared.proven(),
+                shared.intermittent() || reported.intermittent(),
+                (stillServes ? shared : reported).servingSince(),
+                shared.escalatedAt(),
+                null);
     }
 }

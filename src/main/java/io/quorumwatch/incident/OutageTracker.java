@@ -43,7 +43,6 @@ final class OutageTracker {
 
     private boolean planned;
     private @Nullable Instant watchedSince;
-    private @Nullable Instant servingSince;
 
     /** Downtime before this has paged, or was planned. */
     private Instant accountedUntil = Instant.MIN;
@@ -107,16 +106,16 @@ final class OutageTracker {
         OutageSigns signs =
                 earlyPage && isFailing(state, now) ? OutageSigns.PAGING : OutageSigns.of(state, readiness, others, now);
         if (signs.present()) {
-            servingSince = null;
             interruption = Objects.requireNonNullElseGet(interruption, () -> new Interruption(now, false));
             interruption.observe(signs.proven(), now);
             if (signs.proven() || signs.paged() || !now.isBefore(watchedSince.plus(Interruption.warmUp(plan)))) {
+                restartStablePeriod();
                 pageIfDue(interruption, signs, state, others, now);
             }
         } else if (firing == null) {
             interruption = null;
         } else if (state.timeline().isDown()) {
-            servingSince = null;
+            restartStablePeriod();
         } else {
             recover(state, others, now);
         }
@@ -183,24 +182,27 @@ final class OutageTracker {
     private void open(Outage next, Timing timing) {
         outage = next.after(outage);
         firing = timing.loudest();
-        servingSince = null;
+    }
+
+    private void restartStablePeriod() {
+        outage = outage == null ? null : outage.withServingSince(null);
     }
 
     /** Outlasts the pages of the outage for a moment, so that they do not wake anyone again just before they end. */
     private void recover(ClusterState state, List<Verdict> others, Instant now) {
-        ServiceTimeline.Period downtime = state.timeline().latestDowntime();
-        Instant since = Instants.later(
-                downtime == null ? null : downtime.until(), Objects.requireNonNullElse(servingSince, now));
-        servingSince = Instants.earlier(since, now);
+
         interruption = null;
         if (outage == null || !outage.open()) {
             end(now);
             return;
         }
+        ServiceTimeline.Period downtime = state.timeline().latestDowntime();
+        Instant since = Objects.requireNonNullElse(outage.servingSince(), now);
+        Instant servingSince = Instants.earlier(Instants.later(downtime == null ? null : downtime.until(), since), now);
         boolean unstable = damped && now.isBefore(servingSince.plus(state.plan().flapPeriod()));
         if (unstable
                 || (now.isBefore(servingSince.plus(Timing.SOON)) && anyPageBeganWith(outage.startedAt(), others))) {
-            outage = outage.interrupted();
+            outage = outage.withServingSince(servingSince);
         } else {
 
             end(now);

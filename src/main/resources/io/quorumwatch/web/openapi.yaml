@@ -940,6 +940,7 @@ components:
             repeated: {type: boolean, description: Whether another outage ended in the hour before it.}
             proven: {type: boolean, description: False if the agent only cannot see the cluster.}
             intermittent: {type: boolean, description: Whether the cluster has served since the latest page.}
+            serving_since: {type: [string, "null"], format: date-time, description: Since when it has served again while the outage stays open.}
             escalated_at: {type: [string, "null"], format: date-time, description: When it last paged again because it got worse.}
             ended_at: {type: [string, "null"], format: date-time}
         facts:

@@ -25,8 +25,8 @@ class SharedOutageTest {
     void twoAgentsThatEscalateWakeThePersonOnce() {
         Outage first = DOWN.escalated(true, START.plusSeconds(200));
 
-        assertThat(next(DOWN.interrupted(), first)).isEqualTo(first);
-        assertThat(next(first.interrupted(), DOWN.escalated(true, START.plusSeconds(203)))
+        assertThat(next(DOWN.withServingSince(START), first)).isEqualTo(first);
+        assertThat(next(first.withServingSince(START), DOWN.escalated(true, START.plusSeconds(203)))
                         .escalatedAt())
                 .isEqualTo(first.escalatedAt());
     }
