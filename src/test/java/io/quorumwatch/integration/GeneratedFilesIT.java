@@ -117,10 +117,11 @@ class GeneratedFilesIT {
                     .readTree(generate("dashboards", "etcd.json", "--config", config)
                             .toFile());
             Eventually.passes(
-                    "every panel has data, except for TLS, maintenance, the guard and write checks, which are not in use",
+                    "every panel has data, except for backups, TLS, maintenance, the guard and write checks, which are not in use",
                     Waiting.LIMIT,
                     () -> assertThat(panelsWithoutData(dashboard, prometheus))
                             .containsExactlyInAnyOrder(
+                                    "Age of the latest backup",
                                     "Time until TLS certificates expire",
                                     "Silenced by maintenance",
                                     "Guard decisions in the last hour",
