@@ -15,10 +15,13 @@ import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.incident.diagnosis.PlannedWork;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +48,9 @@ final class IncidentConditions {
     /** With these reasons, a condition is unknown because of a fault that has a condition of its own. */
     private static final Set<String> SUPERSEDED = Set.of(
             UnknownReason.MEMBER_UNSEEN.word(), UnknownReason.BOOTING.word(), UnknownReason.NO_SINGLE_LEADER.word());
+
+    private static final Set<Service.Reason> UNDECIDED =
+            EnumSet.of(Service.Reason.UNCONFIRMED, Service.Reason.NOT_SCRAPED, Service.Reason.STALE);
 
     private final CaseFile file;
     private final Map<Topic, ConditionState> states = new TreeMap<>();
@@ -96,7 +102,8 @@ final class IncidentConditions {
         // One member shows a relapse before the others are scraped. Its symptom must not page ahead of the outage.
         Duration confirmation = outage != null && !outage.firing() ? file.plan().tellsAfter() : Duration.ZERO;
         Set<Topic> active = new HashSet<>();
-        for (Verdict verdict : firing) {
+        for (Verdict reported : firing) {
+            Verdict verdict = awaitsService(reported, now) ? asWarning(reported) : reported;
             boolean returned = history.fired(verdict.topic());
 
             ConditionState state =
@@ -130,6 +137,43 @@ final class IncidentConditions {
             history.confirm(now);
         }
         evict();
+    }
+
+    /**
+     * A partition pages as an outage if clients fail, and by itself if they do not. After a gap in the scrapes, its page waits until that
+     * is known. If it stays unknown, the cluster pages as unseen.
+     */
+    private boolean awaitsService(Verdict verdict, Instant now) {
+        if (!isNewPartitionPage(verdict)) {
+            return false;
+        }
+        ClusterState cluster = file.state();
+        boolean undecided = UNDECIDED.contains(cluster.service(now).reason())
+                && !cluster.timeline().isDown();
+        return undecided || !verdict.firing() || verdict.recovering();
+    }
+
+    private boolean isNewPartitionPage(Verdict verdict) {
+        ConditionState known = states.get(verdict.topic());
+        boolean paging = known != null && known.firing() && known.severity().pages();
+        return !paging
+                && Condition.PARTITION.isOf(verdict)
+                && verdict.severity().pages();
+    }
+
+    private static Verdict asWarning(Verdict page) {
+        return new Verdict(
+                page.watched(),
+                page.concern(),
+                page.condition(),
+                page.subject(),
+                page.state(),
+                page.previous(),
+                Severity.WARNING,
+                page.at(),
+                page.since(),
+                page.reason(),
+                page.evidence());
     }
 
     /** A lagging agent may never get to clear the lost links and quorum of an outage. The return of service shows their recovery. */
@@ -188,9 +232,7 @@ final class IncidentConditions {
             return false;
         }
         ConditionState known = states.get(verdict.topic());
-        boolean paging = known != null && known.firing() && known.severity().pages();
-        return (!paging && Condition.PARTITION.isOf(verdict))
-                || (outage != null && known != null && known.isRecovering());
+        return isNewPartitionPage(verdict) || (outage != null && known != null && known.isRecovering());
     }
 
     /** Returns the verdict; if it has become unknown, as it was while it fired. */
@@ -216,9 +258,11 @@ final class IncidentConditions {
     /** Returns the highest severity that is firing, or null if nothing is. */
     @Nullable
     Severity severity() {
-        return published().stream()
-                .filter(IncidentCondition::firing)
-                .map(IncidentCondition::severity)
+        return Stream.concat(
+                        Stream.ofNullable(outage)
+                                .filter(IncidentCondition::firing)
+                                .map(IncidentCondition::severity),
+                        states.values().stream().filter(ConditionState::firing).map(ConditionState::severity))
                 .max(Comparator.naturalOrder())
                 .orElse(null);
     }
