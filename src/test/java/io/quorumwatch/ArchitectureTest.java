@@ -157,7 +157,7 @@ class ArchitectureTest {
     @Test
     void noTypeJoinsTheApiByAccident() throws IOException {
         Set<String> supported =
-                Set.of("AgentOptions", "ClientCheck", "Durations", "FirstStep", "IncidentFact", "Outage");
+                Set.of("Action", "AgentOptions", "ClientCheck", "Durations", "FirstStep", "IncidentFact", "Outage");
         Set<String> internal = Set.of(
                 "AlertLabels",
                 "AllowedHosts",
@@ -193,7 +193,7 @@ class ArchitectureTest {
     void causesAreFoundByEvidenceAlone() {
         onlyKnows("desk.evidence", "state", "bus", "catalogue", "config", "time");
         onlyKnows("desk.diagnosis", "state", "bus", "catalogue", "config", "time", "desk.evidence");
-        onlyKnows("incident.diagnosis", "state", "bus", "catalogue", "config", "time", "desk");
+        onlyKnows("incident.diagnosis", "state", "bus", "catalogue", "config", "time", "desk", "health.restart");
     }
 
     @Test

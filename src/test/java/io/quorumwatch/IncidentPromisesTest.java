@@ -12,7 +12,7 @@ import io.quorumwatch.health.ClusterLedger;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartAdvice;
-import io.quorumwatch.health.restart.RestartCaveats;
+import io.quorumwatch.health.restart.RestartObstacle;
 import io.quorumwatch.judge.EvaluationOracle;
 import io.quorumwatch.lab.CauseScore;
 import io.quorumwatch.lab.MessageScore;
@@ -234,12 +234,12 @@ class IncidentPromisesTest {
                         && !advice.safe()) {
                     assertThat(cause.next())
                             .as(incident.id())
-                            .contains(RestartCaveats.PREFIX)
+                            .contains(RestartObstacle.PREFIX)
                             .containsIgnoringCase("first");
                     FirstStep first = cause.firstStep();
                     assertThat(first).as(cause.next()).isNotNull();
                     assertThat(first.restarts()).as(first.text()).isFalse();
-                    assertThat(RestartWording.stops(RestartCaveats.removeFrom(" " + first.text()), member))
+                    assertThat(RestartWording.stops(RestartObstacle.removeFrom(" " + first.text()), member))
                             .as(first.text())
                             .isFalse();
                 }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The Jackson configuration for bus messages. It uses mix-ins, so that a host application's own mapper is not affected. */
@@ -166,10 +167,13 @@ final class JsonMapping {
                     .toArray(String[]::new);
         }
 
-        /** A later release may add kinds of fact. Any other unknown value is an error. */
+        /** A later release may add kinds of fact and of action. Any other unknown value is an error. */
         @Override
         public @Nullable Enum<?> findDefaultEnumValue(AnnotatedClass type, Enum<?>[] constants) {
-            return type.getRawType() == IncidentFact.Kind.class ? IncidentFact.Kind.OTHER : null;
+            return Stream.<Enum<?>>of(IncidentFact.Kind.OTHER, Action.Kind.OTHER, Action.Aspect.OTHER)
+                    .filter(type.getRawType()::isInstance)
+                    .findFirst()
+                    .orElse(null);
         }
 
         @Override

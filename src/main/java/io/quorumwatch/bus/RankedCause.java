@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param restarts the members that the next step declares to restart, sorted; it may leave the choice among them to the reader
  * @param proven whether the evidence proves it. Otherwise it is a guess, and its next step only says what to check. False for
  *     {@link #UNKNOWN}, and from an older agent
- * @param firstStep what a message shows instead of {@code next}; null if it shows all of that, and from an older agent
+ * @param firstStep what a message shows instead of {@code next}; null if it shows all of that, as once resolved or from an older agent
  */
 public record RankedCause(
         String cause,

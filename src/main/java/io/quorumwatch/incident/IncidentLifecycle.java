@@ -22,7 +22,6 @@ import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.BlindSpots;
 import io.quorumwatch.health.restart.DcsHealth;
-import io.quorumwatch.health.restart.RestartCaveats;
 import io.quorumwatch.incident.StandingChores.Action;
 import io.quorumwatch.incident.diagnosis.CauseTracker;
 import io.quorumwatch.incident.diagnosis.PlannedWork;
@@ -75,9 +74,6 @@ public final class IncidentLifecycle {
     private DcsHealth dcs = DcsHealth.UNKNOWN;
     private List<Maintenance> windows = List.of();
     private @Nullable Incident open;
-
-    /** The causes whose step recommends a restart that is refused. */
-    private List<String> refused = List.of();
 
     private boolean agentOverloaded;
 
@@ -360,16 +356,9 @@ public final class IncidentLifecycle {
     private record Advice(List<RankedCause> causes, boolean changed) {}
 
     private Advice advise(List<Verdict> active, Instant now) {
-        List<RankedCause> diagnosed =
-                causeTracker.causes(active.stream().map(conditions::asFired).toList(), readiness.reasons(), now);
         List<RankedCause> causes =
-                RestartCaveats.addTo(diagnosed, causeTracker::restarts, file.state(), file.verdicts()::all, dcs, now);
-        List<String> refusedBefore = refused;
-        refused = causes.stream()
-                .filter(cause -> !diagnosed.contains(cause))
-                .map(RankedCause::cause)
-                .toList();
-        return new Advice(causes, causeTracker.adviceChanged() || !refused.equals(refusedBefore));
+                causeTracker.causes(active.stream().map(conditions::asFired).toList(), readiness.reasons(), dcs, now);
+        return new Advice(causes, causeTracker.adviceChanged());
     }
 
     /** Replaces the causes when finding them fails. Earlier ones are not kept, because their steps may no longer be safe. */

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.health.restart.RestartCaveats;
+import io.quorumwatch.health.restart.RestartObstacle;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.MessageComposer;
@@ -147,7 +147,7 @@ enum Statement {
         // An older agent of the fleet has no headlines, and does not mark its steps.
         boolean unmarked = cause.headline() == null && !cause.cause().equals(RankedCause.UNKNOWN);
         if (cause.disruptive() || (unmarked && lookup.mayBeDestructive(cause.next()))) {
-            String step = RestartCaveats.removeFrom(cause.next());
+            String step = RestartObstacle.removeFrom(cause.next());
             String fingerprint = fingerprint(step);
             keys.add(DISRUPTIVE_STEP.key(fingerprint));
             if (step.equals(cause.next())) {

@@ -9,6 +9,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,15 @@ final class IncidentJson {
 
     static JsonObject full(Incident incident, @Nullable WatchPlan plan) {
         JsonObject json = new JsonObject(JsonForm.of(incident)).copy();
-        json.put("summary", new IncidentSummary(incident, plan).text());
+        IncidentSummary summary = new IncidentSummary(incident, plan);
+        json.put("summary", summary.text());
+        RankedCause urgent = new MessageComposer(summary).urgentCause();
+        JsonObject step = json.getJsonArray("causes")
+                .getJsonObject(incident.causes().indexOf(urgent))
+                .getJsonObject("first_step");
+        if (step != null && !incident.resolved()) {
+            json.put("step", step.copy().put("cause", urgent.cause()));
+        }
         Impact impact = incident.impact();
         if (impact != null) {
             json.getJsonObject("impact").put("summary", impact.describe(incident.watched()));

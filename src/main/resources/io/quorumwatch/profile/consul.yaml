@@ -139,6 +139,7 @@ rules:
     remedy: >-
       Run `consul operator autopilot state` (before Consul 1.9, request /v1/operator/autopilot/health) to find the server,
       then check its CPU load, its disk and its network.
+    action: {inspect: [status, cpu, disk, network], of: voters}
     blind-spot: Give the agent's token the policy `operator = "read"`.
   # The term of an isolated server can rise too, but it learns of no leader.
   leaders-falling:
@@ -150,6 +151,7 @@ rules:
     summary: "{member} sees leaders elected that commit nothing"
     description: Each new leader steps down at once, as it does when it cannot write its log.
     remedy: Check the free space and health of every server's data disk (`df`, `dmesg | tail`). Do not delete Raft files to make room.
+    action: {inspect: disk, of: voters}
     explains: [leader-absent, leader-churn, no-serving-member, member-not-serving, partition, bond-missing, bond-flapping, quorum-lost, quorum-margin]
   apply-backlog:
     concern: raft
@@ -160,3 +162,4 @@ rules:
     summary: "{member} is slow to apply committed entries"
     description: More than {threshold} batches of entries are waiting to be applied.
     remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).
+    action: {inspect: [cpu, disk]}

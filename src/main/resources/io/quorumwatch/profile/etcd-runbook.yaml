@@ -22,7 +22,6 @@ causes:
     before: member-stopped
     remedy:
       - if: [member.corruption-alarm, healthy-majority]
-        restarts: member
         brief: &data-corrupted-brief >-
           Keep every member's data, and compare their hashes as the full procedure shows. Do not disarm the alarm until they agree.
         intro: Find the member whose data differs, and replace it.
@@ -43,21 +42,27 @@ causes:
             If only member add fails, repeat it alone. Once it has succeeded, move the member's data directory aside, and start it with an
             empty data directory and the printed settings.
           - &disarm-corrupt Run `etcdctl alarm disarm`, which clears every alarm, only when all voters return the same hash.
+        action: {inspect: data, of: voters}
+        then: [{run: backup, of: none}, {run: replace-member, loses-writes: true}, {restart: member}, {run: disarm}]
       - brief: *data-corrupted-brief
         step: [&keep-copies Keep a copy of every member's data directory., *compare, *disarm-corrupt]
+        action: {inspect: data, of: voters}
+        then: {run: disarm}
   revision-diverged:
     summary: Members have different revisions at the same applied index, so they hold different data.
     when: [revision-diverged]
     data-at-risk: true
     remedy:
       - if: [member.revision-diverged, healthy-majority]
-        restarts: member
         brief: &revision-diverged-brief Keep every member's data, and compare their hashes as the full procedure shows.
         intro: Confirm that only {member} differs, and replace it.
         backup: *backup
         destructive: [*compare, *replace, *rejoin]
+        action: {inspect: data, of: voters}
+        then: [{run: backup, of: none}, {run: replace-member, loses-writes: true}, {restart: member}]
       - brief: *revision-diverged-brief
         step: [*keep-copies, *compare, "No healthy majority is confirmed, so any member may hold the only correct copy."]
+        action: {inspect: data, of: voters}
   database-full:
     summary: The database reached its quota. The NOSPACE alarm blocks writes until it is disarmed.
     when: [database-full]
@@ -69,8 +74,10 @@ causes:
         step: &do-not-disarm >-
           Do not disarm the NOSPACE alarm yet: the members' data may differ, and etcdctl clears every alarm at once, including CORRUPT.
           Repair the data first.
+        action: {inspect: data, of: voters}
       - if: [revision-diverged]
         step: *do-not-disarm
+        action: {inspect: data, of: voters}
       - if: [detail.has_room=true]
         step:
           - The database is below its quota again, but the NOSPACE alarm is still armed.
@@ -78,8 +85,8 @@ causes:
           - &disarm >-
             Disarming clears every alarm, so use this command, which refuses while CORRUPT is armed:
             `alarms=$(etcdctl alarm list) && ! echo "$alarms" | grep CORRUPT && etcdctl alarm disarm`.
+        action: {run: disarm}
       - if: [database-full]
-        restarts: any
         unless: &data-in-doubt [corruption-alarm, revision-diverged, quorum-lost, leader-absent]
         brief: &database-full-brief >-
           Stop any client that is filling the database. Then free space with the full procedure, which takes a backup and discards old
@@ -113,20 +120,27 @@ causes:
               Raise --quota-backend-bytes if the disks have room. Apply it to one member at a time, each only when
               `etcdctl get health` succeeds on all other voters.
             - Then disarm again.
-      - {brief: "Check that the disks have room (`df`), then raise the quota as the full procedure shows.", restarts: any, step: [*raise-quota, *disarm]}
+        action: {repair: clients, of: none}
+        then: [{run: backup}, {run: compact}, {run: defragment, of: voters}, {run: disarm}, {run: raise-quota, of: voters}, {restart: voters}]
+      - brief: "Check that the disks have room (`df`), then raise the quota as the full procedure shows."
+        step: [*raise-quota, *disarm]
+        action: {inspect: disk, of: voters}
+        then: [{run: raise-quota, of: voters}, {restart: voters}, {run: disarm}]
   database-quota-low:
     summary: The database is close to its quota.
     when: [database-quota-low]
     data-at-risk: true
     remedy:
       - if: [database-quota-low]
-        restarts: any
         unless: *data-in-doubt
         brief: *database-full-brief
         intro: Free space in the database before it is full.
         backup: *snapshot
         destructive: [*compact, *check-space, *defragment, ["If this frees too little, the quota is too small.", *raise-quota]]
-      - Check the database sizes with `etcdctl endpoint status --cluster -w table`, and raise --quota-backend-bytes if they are expected.
+        action: {repair: clients, of: none}
+        then: [{run: backup}, {run: compact}, {run: defragment, of: voters}, {run: raise-quota, of: voters}, {restart: voters}]
+      - step: Check the database sizes with `etcdctl endpoint status --cluster -w table`, and raise --quota-backend-bytes if they are expected.
+        action: {inspect: data, of: voters}
   history-lost:
     summary: The cluster came back without entries that it had committed.
     when: [history-lost]
@@ -135,7 +149,6 @@ causes:
     before: wrong-group
     remedy:
       - if: [history-lost]
-        restarts: any
         brief: Unless this was intended, stop the clients that write and copy every member's data directory, old and new.
         backup: Unless this was intended, stop the clients that write and copy every member's data directory, old and new.
         destructive: >-
@@ -144,7 +157,10 @@ causes:
           `etcdutl snapshot restore SNAPSHOT --data-dir NEW_DIR --name NAME --initial-cluster MEMBERS --initial-advertise-peer-urls PEER_URL
           --bump-revision 1000000000 --mark-compacted`. Without the last two flags (etcdctl 3.4.27, etcdutl 3.5.10), revisions go backwards
           and clients such as Kubernetes keep stale caches. Start the members on the new directories only after every restore succeeded.
-      - On {host}, check that --data-dir is the original directory and is mounted (`findmnt`).
+        action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
+        then: [{inspect: [disk, data], of: voters}, {run: restore, of: voters, loses-writes: true}, {restart: voters}]
+      - step: On {host}, check that --data-dir is the original directory and is mounted (`findmnt`).
+        action: {inspect: [disk, data]}
   apply-stalled:
     summary: A member commits entries but does not apply them, so its requests time out.
     when: [apply-stalled]
@@ -152,10 +168,13 @@ causes:
     remedy:
       - if: [detail.defragmenting=true]
         step: "{member} is defragmenting. Do not restart it. Send clients to the other members, and check its disk with `iostat -x 1 5`."
+        action: {inspect: disk}
       - brief: Check the disk of {member} on {host} (`iostat -x 1 5`), and whether a defragmentation is running.
         step: >-
           Check the disk that holds the database of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`) and whether a defragmentation is
           running. Then {log:took too long|slow|defrag}.
+        action: {inspect: disk}
+        then: {inspect: log}
   connections-failing:
     summary: A member serves its open connections but accepts no new ones.
     when: [connections-failing]
@@ -165,16 +184,20 @@ causes:
       - if: [detail.accepting]
         brief: Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
         step: New connections to {member} succeed again. Wait for the condition to clear.
+        action: {inspect: status, of: voters}
       - if: [detail.failure=tls]
         unless: [detail.unanswered]
         step: New TLS connections fail. {certificate}. If the handshake hangs, check its file descriptor limit (LimitNOFILE).
+        action: {inspect: [certificates, connections]}
       - if: [detail.failure=dns]
         step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
+        action: {inspect: agent}
       - brief: Try {member} from a client on another host. If that fails too, check its firewall and file descriptor limit.
         check: >-
           Test a client from another host. If it works, check the agent's network path and, with TLS, whether its cert-file was revoked. Otherwise
           check the firewall of {host} and for packet loss (`mtr {host}`), and compare the connections of {member} (`ss -tn state established`) with its file descriptor limit
           (LimitNOFILE). etcd stops accepting clients 150 below that limit.
+        action: {inspect: [clients, network, connections]}
   entries-not-arriving:
     summary: Heartbeats reach a member but entries do not, as when the network drops large packets.
     explains: [proposals-failing, peer-round-trip-slow, connectivity, progress]
@@ -184,6 +207,7 @@ causes:
       check: >-
         Test large packets from the host of {leader-name} with `ping -c 3 -M do -s 1472 {host}` (the MTU less 28 bytes). If only small ones
         pass, compare the MTU of both hosts and any tunnel between them. Otherwise check for packet loss and full queues (`mtr`, `ss -ti`).
+      action: {inspect: network}
   cluster-reset:
     summary: One member was restarted as a cluster of its own, as with --force-new-cluster, and the others are gone.
     proof: It restarted, lists itself as the only member, and no other member responds.
@@ -199,7 +223,10 @@ causes:
           the other members again, one at a time: run `etcdctl member add NAME --learner --peer-urls=PEER_URL`, start the member on a new
           data directory with the printed settings, and repeat `etcdctl member promote ID` until it succeeds. Do not start them on their old data,
           but keep it: the reset drops writes that {member} did not yet know to be committed.
+        action: {run: backup}
+        then: [{repair: configuration}, {run: add-member, of: absent, loses-writes: true}]
       - check: Compare `etcdctl member list` and `etcdctl endpoint status` on {member} with those of the other members.
+        action: {inspect: membership, of: voters}
   disk-stalled:
     explains: [member-hung, apply-stalled, backend-commit-slow]
   disk-slow:
@@ -214,13 +241,14 @@ causes:
       step: >-
         Wait for {member} to receive and load the snapshot. Do not restart it or the leader, because the transfer would start over. If it
         takes too long or repeats, check the bandwidth from {leader-name} to {host} and the disk of {member}.
+      action: {wait: member}
+      then: {inspect: [network, disk]}
   cluster-id-mismatch:
     summary: An added member runs but has not joined, as when it was started as a new cluster and so has another cluster id.
     explains: [member-down, member-booting, connections-failing, connectivity, leadership, progress]
     before: member-stopped
     remedy:
       - if: [healthy-majority]
-        restarts: member
         brief: &cluster-id-mismatch-brief >-
           {log:cluster id mismatch|rejected|error}.
         backup: >-
@@ -228,11 +256,15 @@ causes:
           --initial-cluster-state with what member add printed. If the log shows a mismatch, stop {member} and keep a copy of its data
           directory.
         destructive: Then start it with an empty data directory and --initial-cluster-state=existing.
+        action: {inspect: log}
+        then: [{run: backup}, {run: replace-member, loses-writes: true}, {restart: member}]
       - brief: *cluster-id-mismatch-brief
         check: >-
           {member} runs but has not joined as {detail.id}. {log:cluster id mismatch|rejected|error}, and compare its --initial-cluster and
           --initial-cluster-state with what member add printed.
         step: Keep its data directory.
+        action: {inspect: log}
+        then: {inspect: configuration}
   peer-certificate-invalid:
     summary: The members reject a certificate at a peer port. Open links still work, but new ones fail.
     proof: The name or the date in the certificate at the peer port.
@@ -247,12 +279,16 @@ causes:
       step: >-
         Replace the files of --peer-cert-file and --peer-key-file, which etcd reads for every new connection. Do not restart any member
         until then.
+      action: {inspect: certificates}
+      then: {repair: certificates}
   client-overload:
     summary: Expensive requests from clients keep a member busy.
     when: [requests-expensive]
     explains: [member-down, connections-failing, connectivity, leadership, progress, load]
-    remedy: >-
-      Find the clients that send expensive requests, such as scans of many keys, and limit or stop them. {log:took too long}.
+    remedy:
+      step: >-
+        Find the clients that send expensive requests, such as scans of many keys, and limit or stop them. {log:took too long}.
+      action: {repair: clients}
 
 remedies:
   database-fragmented:
@@ -260,16 +296,21 @@ remedies:
       unless: [member-down, quorum-lost, leader-absent, corruption-alarm, revision-diverged]
       brief: Check the free space of every member (`df`), then defragment one at a time with the full procedure.
       step: [*check-space, *defragment]
-    - Defragmentation takes a member out of service, so wait until all members are healthy.
-  database-fragmented.first: Check the database sizes with `etcdctl endpoint status --cluster -w table` and each member's free space with `df`.
+      action: {inspect: disk, of: voters}
+      then: {run: defragment, of: voters}
+    - step: Defragmentation takes a member out of service, so wait until all members are healthy.
+      action: {inspect: status, of: voters}
+  database-fragmented.first:
+    step: Check the database sizes with `etcdctl endpoint status --cluster -w table` and each member's free space with `df`.
+    action: {inspect: [data, disk], of: voters}
   certificate-expiring.peer:
     brief: Renew the peer certificate of {member} (--peer-cert-file) before {detail.expires_at}.
     step: >-
       Renew the peer certificate of {member} (--peer-cert-file) before {detail.expires_at}. Afterwards check it with
       `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates`.
+    action: {repair: certificates}
   wrong-group:
     - if: [healthy-majority]
-      restarts: member
       brief: Keep clients away from {member} and keep its data, which may hold writes that the others lack. Then follow the full procedure.
       backup: *backup
       destructive:
@@ -277,20 +318,26 @@ remedies:
           Stop {member} and keep its data, because clients may have written to it. Find its old id with `etcdctl member list` and run
           `etcdctl member remove OLD_ID && etcdctl member add {member} --peer-urls=PEER_URL`.
         - *rejoin
+      action: {run: divert-clients}
+      then: [{run: backup, of: none}, {run: replace-member, loses-writes: true}, {restart: member}]
     - brief: Keep the data of {member}, which may be the only copy, and compare `etcdctl member list` on all members.
       step: >-
         Keep the data directory of {member}: no other healthy majority is confirmed, so it may hold the only copy. Take a backup from it with
         `etcdctl snapshot save backup-$(date +%s).db`, then compare `etcdctl member list` and `etcdctl endpoint status` on all members.
+      action: {inspect: membership, of: voters}
+      then: {run: backup}
     - check: Compare `etcdctl member list` and `etcdctl endpoint status` on {member} with those of the other members.
+      action: {inspect: membership, of: voters}
   voter-not-started:
     # With two voters, every committed entry is on both, so the running one has all the data.
     - if: [quorum-lost, detail.votes=2]
-      restarts: member
       brief: &voter-not-started-brief Start the added member {detail.id} with the settings that member add printed.
       backup: >-
         Start the added member {detail.id} with the settings that member add printed; that restores the quorum. If it cannot be started,
         stop {member} and copy its data directory as a backup.
       destructive: Then start {member} once with --force-new-cluster, and take that flag out of its settings again.
+      action: {start: none}
+      then: [{run: backup}, {run: force-new-cluster}, {restart: member}]
     - if: [quorum-margin]
       unless: [quorum-lost, leader-absent]
       brief: *voter-not-started-brief
@@ -298,12 +345,17 @@ remedies:
         Start the added member {detail.id} and add it to the agent's configuration. If it was added by mistake, point etcdctl at {member} and
         take a backup with `etcdctl snapshot save backup-$(date +%s).db`.
       destructive: If `etcdctl member list` shows it as unstarted, run `etcdctl member remove {detail.id}`.
-    - Start the added member {detail.id} with the settings that member add printed, and add it to the agent's configuration.
+      action: {start: none}
+      then: [{run: backup}, {run: remove-member, of: none}]
+    - step: Start the added member {detail.id} with the settings that member add printed, and add it to the agent's configuration.
+      action: {start: none}
   unmonitored-member-down:
     check: >-
       Find member {detail.id} with `etcdctl member list`, and check whether it runs and why the agent's configuration or discovery does not
       list it.
     step: Start it if it is down.
+    action: {inspect: [membership, process], of: none}
+    then: {start: none}
   crash-loop.failed-starts:
     # It stops a member that never gets to serve, so restart advice does not apply.
     - if: [healthy-majority]
@@ -319,10 +371,14 @@ remedies:
           Only if the data is gone, stop {member} and run
           `etcdctl member remove {detail.id} && etcdctl member add {member} --peer-urls={detail.peer_url}`.
         - *rejoin
+      action: {inspect: log}
+      then: [{inspect: [disk, data]}, {run: backup, of: none}, {run: replace-member}]
     - brief: *crash-loop-failed-starts-brief
       step: >-
         {log:no space left|tocommit|already been bootstrapped|panic|fatal}, and check that --data-dir is right, mounted (`findmnt`) and not
         full (`df`). A member without its data must be removed and added again, but only when the others are a healthy majority.
+      action: {inspect: log}
+      then: {inspect: [disk, data]}
   member-stopped.removed:
     - if: [healthy-majority]
       brief: &member-stopped-removed-brief >-
@@ -336,6 +392,8 @@ remedies:
       destructive: >-
         Then run `etcdctl member add {member} --learner --peer-urls=PEER_URL`, move its data directory aside, and start it on {host} with an
         empty data directory and the printed settings. Repeat `etcdctl member promote ID` until it succeeds, before you add another member.
+      action: {inspect: membership}
+      then: [{run: backup, of: none}, {run: add-member}]
     - brief: *member-stopped-removed-brief
       step: >-
         {member} is no longer a member and cannot rejoin with its old data. If that was intended, take it out of the agent's
@@ -343,33 +401,50 @@ remedies:
         first finish adding any other member: start it and repeat `etcdctl member promote ID` until it
         succeeds. Only when `etcdctl endpoint health --cluster` succeeds, run `etcdctl member add {member} --learner --peer-urls=PEER_URL`,
         start it on a new data directory with the printed settings, and promote it too.
+      action: {inspect: membership}
+      then: {run: add-member}
   member-stopped:
     - if: [detail.needed]
       brief: Start {detail.needed_with_hosts}.
       step: Start {detail.needed} to restore quorum. {start}.
+      action: {start: needed}
     - if: [detail.votes=1, detail.voter=true]
       step: "{member} is the only voter, so keep its data directory, and take any --force-new-cluster out of its settings. {start}."
+      action: {start: member}
     - if: [detail.maybe_removed=true]
       step: "{start}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead."
-    - "{start}."
+      action: {start: member}
+    - step: "{start}."
+      action: {start: member}
     - check: Check whether {member} is running on {host}, and listens at {url}.
+      action: {inspect: process}
   member-stopped.added:
     brief: Start {member} on {host} with the settings that member add printed and a new data directory.
     step: >-
       {member} was added as {detail.id} and has not started. Start it on {host} with the settings that member add printed and a new data
       directory. If it was added as a learner and should vote, repeat `etcdctl member promote {detail.id}` until it succeeds.
+    action: {start: member}
   member-stopped.unconfirmed:
     check: Check that {member} serves metrics at {url} (--listen-metrics-urls or --listen-client-urls).
     step: If that address is right, {start}.
+    action: {inspect: [configuration, process]}
+    then: {start: member}
   member-never-joined.absent:
-    - >-
-      Start {member} on {host}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead.
+    - step: >-
+        Start {member} on {host}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead.
+      action: {start: member}
     - check: Check whether {member} is running on {host}, and whether `etcdctl member list` shows it.
+      action: {inspect: [process, membership]}
   disk-slow:
     check: Run `iostat -x 1 5` on {host} and check for other writers.
     step: Consider a dedicated disk for the WAL of {member} (--wal-dir).
-  no-serving-member: &serving Run `etcdctl endpoint health --cluster` and `etcdctl alarm list` to see why the members fail requests.
-  no-serving-member.first: *serving
+    action: {inspect: disk}
+  no-serving-member:
+    step: &serving Run `etcdctl endpoint health --cluster` and `etcdctl alarm list` to see why the members fail requests.
+    action: {inspect: status, of: voters}
+  no-serving-member.first:
+    step: *serving
+    action: {inspect: status, of: voters}
 
 headlines:
   client-overload: "{subjects} {is} overloaded by expensive requests"

@@ -216,6 +216,7 @@ rules:
     summary: "gRPC requests to {member} are failing"
     description: &failure-text "The share of unary gRPC requests that failed with a server error in the last 5 minutes is above {threshold}."
     remedy: &failure-remedy "Find the failing method and code in grpc_server_handled_total on {member}, then read its log for the error."
+    action: {inspect: [status, log]}
   grpc-error-rate-high:
     concern: member
     value: *failure-ratio
@@ -227,6 +228,7 @@ rules:
     summary: "many gRPC requests to {member} are failing"
     description: *failure-text
     remedy: *failure-remedy
+    action: {inspect: [status, log]}
     explains: [grpc-requests-failing]
   grpc-requests-slow:
     concern: member
@@ -237,6 +239,7 @@ rules:
     summary: "gRPC requests to {member} are slow"
     description: "The 99th percentile latency of a unary gRPC method is above {threshold} seconds."
     remedy: "Check disk latency and CPU on {host}, and search the etcd log for 'took too long' to find expensive requests."
+    action: {inspect: [disk, cpu, log]}
     blind-spot: "Start etcd with --metrics=extensive to export request latency."
   database-growing:
     concern: raft
@@ -248,6 +251,7 @@ rules:
     summary: "the database of {member} will reach its quota soon"
     description: "At the growth rate of the last hour, the time until the quota is reached is below {threshold} seconds."
     remedy: "Check that compaction runs (--auto-compaction-retention) and find the client that writes most, or raise --quota-backend-bytes."
+    action: {inspect: [configuration, clients]}
   database-fragmented:
     concern: raft
     value: {ratio: [database-used-bytes, database-bytes]}
@@ -266,6 +270,7 @@ rules:
     summary: "{member} is running out of file descriptors"
     description: "The share of the file descriptor limit that is in use is above {threshold}. etcd stops accepting clients 150 below the limit."
     remedy: "Find the client that leaks connections with `ss -tn` on {host}, or raise LimitNOFILE for etcd."
+    action: {repair: connections}
     explains: [connections-failing]
   # A slow disk or a starved process also applies slowly, but neither uses the CPU meanwhile.
   requests-expensive:

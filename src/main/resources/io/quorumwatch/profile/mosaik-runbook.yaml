@@ -18,8 +18,10 @@ causes:
     explains: [attestation-refused, attestation-expiring, connectivity, leadership, history, progress, rounds]
     before: wrong-group
     remedy:
-      - "{restart}, which fetches a new quote. If it is refused again, check the host's attestation service."
+      - step: "{restart}, which fetches a new quote. If it is refused again, check the host's attestation service."
+        action: {restart: member}
       - check: "{log:unauthorized|expired|quote}, and check when its ticket expires."
+        action: {inspect: log}
   clock-skew:
     summary: A member is refused because its clock and those of its peers disagree.
     proof: A log line, or peers reject a ticket as expired that is valid by the agent's clock.
@@ -28,6 +30,8 @@ causes:
     remedy:
       check: Compare the clocks on {host} and its peers with `chronyc tracking` or `ntpdate -q`.
       step: Then enable NTP on both sides.
+      action: {inspect: clock, of: voters}
+      then: {repair: clock, of: voters}
   image-mismatch:
     summary: A member runs a different image than the committee expects.
     proof: A log line.
@@ -36,6 +40,8 @@ causes:
     remedy:
       check: Compare the MR_TD of {member} with the one that the committee expects.
       step: Then rebuild its image from the current release.
+      action: {inspect: configuration}
+      then: {repair: configuration}
   attestation-refused:
     summary: A member is refused, and no log shows why.
     explains: *refusal
@@ -47,6 +53,8 @@ causes:
         {log:unauthorized|expired|quote|MR_TD}. An expired quote is the most common reason. Otherwise compare its clock and then its MR_TD
         with those of the committee.
       step: A restart fetches a new quote.
+      action: {inspect: log}
+      then: {inspect: [clock, configuration]}
   relay-unreachable:
     summary: Members respond but never join their group.
     explains: [member-booting, discovery-slow, catalog-shift, leadership, progress, rounds]
@@ -54,6 +62,7 @@ causes:
     remedy:
       check: >-
         Check that the members reach their relay (curl the relay's /ping from a member's host), then check the universe's bootstrap peers.
+      action: {inspect: [relay, network], of: voters}
   universe-discovery-slow:
     summary: Peer discovery is failing across the universe.
     proof: Several instances fail together, or all servers lose each other, and a log shows that bootstrapping fails.
@@ -62,6 +71,8 @@ causes:
     remedy:
       check: Treat {detail.clusters} as one incident. Check the relays and the DHT.
       step: Then give every node an explicit bootstrap peer or run a dedicated bootstrap node.
+      action: {inspect: relay}
+      then: {repair: configuration, of: all}
   election-unsettled:
     summary: All servers are bonded, but no leader has been elected.
     explains: [leader-absent, election-fruitless, progress, rounds]
@@ -71,13 +82,13 @@ causes:
         An election normally settles within the election timeout ({parameter.election-timeout}) plus the bootstrap delay
         ({parameter.bootstrap-delay}). Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break
         Raft timing. Then check the network between them for a partition.
+      action: {inspect: [clock, network], of: voters}
   split-brain:
     summary: Several servers act as leader although no bond is missing.
     proof: Several servers report that they lead, or keep logging a rival, while all report all their bonds.
     explains: [leader-multiple, rival-leader, leader-churn, history, progress, rounds]
     remedy:
       - if: [leader-multiple]
-        restarts: any
         brief: &split-brain-brief >-
           Compare the clocks of all servers (`chronyc tracking`), then check the network between them. Save their logs before any restart.
         backup: &check-first >-
@@ -86,42 +97,64 @@ causes:
         destructive: &stop-minority >-
           As a last resort, send SIGTERM to the servers on the minority side and start them again. They rejoin as followers and lose what
           they committed alone.
-      - {brief: *split-brain-brief, if: [rival-leader], restarts: any, backup: *check-first, destructive: *stop-minority}
+        action: {inspect: [clock, network], of: voters}
+        then: [{run: backup, of: voters}, {restart: any, loses-writes: true}]
+      - brief: *split-brain-brief
+        if: [rival-leader]
+        backup: *check-first
+        destructive: *stop-minority
+        action: {inspect: [clock, network], of: voters}
+        then: [{run: backup, of: voters}, {restart: any, loses-writes: true}]
       - brief: *split-brain-brief
         check: *check-first
+        action: {inspect: [clock, network], of: voters}
   wrong-group:
     explains: [attestation-refused, discovery-slow, server-registry-incomplete]
     remedy:
       check: >-
         Compare the settings of {member} with those of its peers (committee secret, universe, heartbeat and instance determine the group),
         and check that its configured address is correct.
+      action: {inspect: configuration}
   member-stopped: {explains: [catalog-shift, server-registry-incomplete]}
   member-never-joined:
     explains: [discovery-slow, server-registry-incomplete]
     remedy:
       check: Compare the settings of {member} with those of its peers (universe, bootstrap peers, committee secret).
       step: Then {restart}.
+      action: {inspect: configuration}
+      then: {restart: member}
   network-partition: {explains: [catalog-shift, discovery-slow]}
 
 remedies:
-  rival-leader.first: Compare the clocks of all servers (`chronyc tracking`), then check the network between them.
-  universe-incident.first: "Check what the affected clusters share: relays, the DHT and the network."
+  rival-leader.first:
+    step: Compare the clocks of all servers (`chronyc tracking`), then check the network between them.
+    action: {inspect: [clock, network], of: voters}
+  universe-incident.first:
+    step: "Check what the affected clusters share: relays, the DHT and the network."
+    action: {inspect: [relay, network], of: voters}
   member-never-joined.absent:
-    - Start {member} on {host}, or correct the committee's size if it should not exist.
+    - step: Start {member} on {host}, or correct the committee's size if it should not exist.
+      action: {start: member}
     - check: Check whether {member} is running on {host}, and whether the committee should have it.
+      action: {inspect: process}
   attestation-expiring:
     - if: [detail.says]
-      restarts: any
       step: On {member}, {detail.says} ({detail.expires_at}). Restart that peer, which fetches a new quote.
+      action: {restart: any}
     - brief: Before {detail.expires_at}, {restart}, which fetches a new quote. Restart no other member until it is bonded again.
       step: >-
         The ticket of {member} is valid until {detail.expires_at}. {restart}, which fetches a new quote. Renew one member at a time, each
         only when the previous one is bonded again: a member that gets no new quote cannot rejoin.
+      action: {restart: member}
   discovery-slow:
     check: Check that {member} reaches its relay and the DHT.
     step: If it does not, give it an explicit bootstrap peer.
-  catalog-shift: >-
-    Check whether other services have joined or left the universe. If none did, check the relays and bootstrap peers of {member}.
+    action: {inspect: relay}
+    then: {repair: configuration}
+  catalog-shift:
+    step: >-
+      Check whether other services have joined or left the universe. If none did, check the relays and bootstrap peers of {member}.
+    action: {inspect: [relay, configuration]}
 
 headlines:
   attestation-expired: the ticket of {subjects} {has} expired

@@ -27,10 +27,14 @@ causes:
         step: >-
           Check whether the data disk of {member} is full (`df` on {host}), and grow it. Do not delete its database or WAL file. The node
           keeps draining: once it has space and its netsy_primary_chunk_buffer_records is 0, {restart}.
+        action: {repair: disk}
+        then: {restart: member}
       - brief: *disk-full-brief
         step: >-
           Check whether the data disk of {member} is full (`df` on {host}), and grow it. Do not delete its database or WAL file, and do not
           restart it before it has space. {log:disk is full|write_failed|failed to replicate}.
+        action: {repair: disk}
+        then: {inspect: log}
   object-storage-failing:
     summary: Writes to object storage fail.
     when: [object-storage-failing, flushes-failing]
@@ -45,6 +49,8 @@ causes:
         step: >-
           Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. {start}. Keep its
           data directory, which may hold records that object storage lacks.
+        action: {repair: storage}
+        then: {start: member}
       - if: [member.lead-change-stuck]
         brief: &object-storage-failing-brief >-
           Check that {host} can write to object storage (network, credentials, quota). Do not restart {member} until its records are
@@ -52,10 +58,13 @@ causes:
         step: >-
           Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. If {member} keeps
           draining after its records are stored, {restart}.
+        action: {repair: storage}
+        then: {restart: member}
       - brief: *object-storage-failing-brief
         step: >-
           Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Do not restart {member}
           until its records are in object storage.
+        action: {repair: storage}
   sync-writes-late:
     summary: Object storage is too slow for synchronous writes, which queue on the Primary until their clients give up.
     when: [sync-writes-late]
@@ -68,6 +77,8 @@ causes:
         Check the network from {host} to object storage, and whether the bucket is throttled. If mode="sync" in
         netsy_object_storage_write_duration_seconds is as fast as usual, check the disk of {member} and the write rate of its clients.
         Bring back any missing Replica, because quorum writes do not wait for object storage.
+      action: [{inspect: [storage, network]}, {start: absent}]
+      then: {inspect: [disk, clients]}
   object-storage-behind:
     summary: Committed records reach object storage too slowly.
     when: [object-storage-behind, object-storage-lag, chunk-buffer-pressure]
@@ -75,9 +86,11 @@ causes:
     likelihood: likely
     log-events: [flush, storage-error]
     data-at-risk: true
-    remedy: >-
-      Check the latency and throttling of object storage, and {log:flush|object_storage}. Do not restart {member} until its records are in
-      object storage.
+    remedy:
+      step: >-
+        Check the latency and throttling of object storage, and {log:flush|object_storage}. Do not restart {member} until its records are in
+        object storage.
+      action: {inspect: [storage, log]}
   object-storage-slow:
     summary: Writes to object storage succeed, but slowly.
     when: [object-storage-slow]
@@ -85,16 +98,20 @@ causes:
     likelihood: likely
     explains: [client-requests-slow]
     log-events: [flush]
-    remedy: >-
-      Check the network from {host} to object storage, and whether the bucket is throttled. In
-      netsy_object_storage_write_duration_seconds, mode="sync" is the time that clients wait for.
+    remedy:
+      step: >-
+        Check the network from {host} to object storage, and whether the bucket is throttled. In
+        netsy_object_storage_write_duration_seconds, mode="sync" is the time that clients wait for.
+      action: {inspect: [storage, network]}
   object-storage-reads-failing:
     summary: Reads from object storage fail, so a node may be unable to load its data or become Primary.
     when: [object-storage-reads-failing]
     explains: [member-booting, lead-change-stuck]
-    remedy: >-
-      Check that object storage is reachable from {host} and that the credentials may read and list the bucket. Do not restart a running
-      node until reads work, because it could not load its data.
+    remedy:
+      step: >-
+        Check that object storage is reachable from {host} and that the credentials may read and list the bucket. Do not restart a running
+        node until reads work, because it could not load its data.
+      action: {repair: storage}
   lead-change-stuck:
     summary: A node is stuck in Primary preflight or in draining, which blocks the next election.
     when: [lead-change-stuck]
@@ -103,6 +120,8 @@ causes:
     remedy:
       check: "{log:preflight|drain|flush|write_failed}."
       step: Fix any object storage error first. Once the drain has completed, or if preflight makes no progress, {restart}.
+      action: {inspect: log}
+      then: [{inspect: storage}, {restart: member}]
   node-self-degraded:
     summary: A node has marked itself degraded. Until it is restarted, it neither counts towards the quorum nor can become Primary.
     proof: It reports that itself, and is not cut off.
@@ -111,20 +130,26 @@ causes:
       - if: [object-storage-behind]
         step: >-
           {log:flush|object_storage}. Do not restart it until its records are in object storage.
+        action: {inspect: [log, storage]}
       - if: [detail.only_the_elector, leader-absent]
         step: Only the Elector is degraded. It does not recover by itself, so {restart}.
+        action: {restart: member}
       - if: [detail.only_the_elector]
         step: >-
           Only the Elector is degraded. It does not recover by itself, but restarting it can take the Primary down. When a write outage is
           acceptable, pause writes and {restart}. Then check for degraded nodes again.
+        action: [{run: pause-writes, of: none}, {restart: member}]
       - if: [detail.other_nodes]
         brief: Pause writes if you can, to avoid a gap in its data, and {restart}. Restart no further node yet.
         step: >-
           A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}. Also degraded:
           {detail.other_nodes}. Restart no further node until `quorumwatch explain {cluster}` says so. One restart may be enough, and that of
           the Elector can take the Primary down.
-      - A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}.
+        action: [{run: pause-writes, of: none}, {restart: member}]
+      - step: A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}.
+        action: [{run: pause-writes, of: none}, {restart: member}]
       - check: Check that {member} reaches the Primary on the peer port, and {log:degraded|follow stream}.
+        action: {inspect: [network, log]}
   bootstrap-failed:
     summary: A node could not load its data at startup, and exits.
     proof: Its log.
@@ -136,8 +161,10 @@ causes:
         step: >-
           {member} logged "bootstrap failed" with an integrity error: it cannot load records that are not yet in object storage. Pause
           writes and wait until netsy_primary_chunk_buffer_records is 0 on the Primary. {start}.
-      - >-
-        {member} logged "bootstrap failed". To read the error, {log:bootstrap failed}, and fix it before the next start.
+        action: [{run: pause-writes, of: none}, {start: member}]
+      - step: >-
+          {member} logged "bootstrap failed". To read the error, {log:bootstrap failed}, and fix it before the next start.
+        action: {inspect: log}
   loading-stuck:
     summary: A node does not finish loading.
     proof: It has reported that it is loading for 20 s.
@@ -147,14 +174,18 @@ causes:
         step: >-
           {member} is in the registration stage. Check that it reaches the Elector and object storage, and
           {log:loading_stage|regist|elector}.
+        action: {inspect: [network, storage, log]}
       - if: [leader-absent]
         step: >-
           {member} is in the backfill stage and may be waiting for a Primary. Resolve the other causes first, then
           {log:loading_stage|backfill|follow stream}.
+        action: {inspect: log}
       - brief: Check that {member} can read from object storage and reach the Primary.
         step: >-
           {member} is in the backfill stage. Check that it can read from object storage and reach the Primary, and
           {log:loading_stage|backfill|imported}. If it imports nothing, {restart}.
+        action: {inspect: [storage, network]}
+        then: [{inspect: log}, {restart: member}]
   replica-data-gap:
     summary: A Replica missed the records that were written while it was disconnected.
     when: [replica-data-gap]
@@ -164,6 +195,8 @@ causes:
         Route clients away from {member}, which lacks revisions between {detail.first_missing_revision} and {detail.last_missing_revision}.
         Pause writes, wait until netsy_primary_chunk_buffer_records is 0 on the Primary and back up the data directory of {member}. Then
         {restart}, but only if both succeeded; it reloads the records from object storage. A restart under writes can leave a new gap.
+      action: {run: divert-clients}
+      then: [{run: pause-writes, of: none}, {run: backup}, {restart: member}]
   primary-election-failed:
     summary: The Elector runs elections, but none succeeds.
     when: [primary-elections-failing, election-fruitless]
@@ -174,24 +207,30 @@ causes:
     log-events: [primary-election-failed, primary-election]
     remedy:
       - if: [member-degraded]
-        restarts: any
         step: Only a healthy node can become Primary. Restart the degraded nodes one at a time, each only when the previous one is healthy.
+        action: {restart: any}
       - brief: Read the error field of election_failed in the log of the Elector.
         step: >-
           Read the error field of election_failed in the log of the Elector; the reason field is always contact_failure. Check that the
           Elector reaches the previous Primary and a majority of the nodes on the peer port, and that a healthy node exists.
+        action: {inspect: log, of: voters}
+        then: {inspect: network, of: voters}
   primary-not-replaced:
     summary: The Primary has stepped down, but the Elector runs no election.
     proof: All nodes report that they are healthy Replicas, and the Elector that it runs no election.
     explains: [leader-absent, progress]
-    remedy: The Elector still has the former Primary on record. To force an election, {restart}.
+    remedy:
+      step: The Elector still has the former Primary on record. To force an election, {restart}.
+      action: {restart: member}
   primary-node-count-stale:
     summary: The Primary was elected before the other nodes registered, and still uses that node count.
     proof: The Primary reports the sync path and enough healthy Replicas.
     explains: [quorum-writes-lost, client-requests-slow]
-    remedy: >-
-      Writes are durable but slower. A new election enables quorum writes: when a short write outage is acceptable, {restart}, then check
-      that no node is left degraded.
+    remedy:
+      step: >-
+        Writes are durable but slower. A new election enables quorum writes: when a short write outage is acceptable, {restart}, then check
+        that no node is left degraded.
+      action: {restart: member}
   replica-not-acknowledging:
     summary: A Replica does not acknowledge the Primary's writes.
     when: [replica-receipts-stale]
@@ -201,6 +240,8 @@ causes:
     remedy:
       check: Check the disk of {member} and its connection to the Primary, and {log:receipt|follow stream}.
       step: If it does not recover, {restart}.
+      action: {inspect: [disk, network, log]}
+      then: {restart: member}
   quorum-receipts-late:
     summary: The Primary does not get enough receipts in time.
     when: [quorum-rollbacks]
@@ -209,25 +250,32 @@ causes:
     log-events: [quorum-rollback, marked-degraded, write-path-switched]
     remedy:
       check: To identify the Replica, {log:quorum_rollback|marking replica}. Then check the disk and network latency of that Replica.
+      action: [{inspect: log}, {inspect: [disk, network], of: voters}]
   local-db-rebuilt:
     summary: A node's local database failed its integrity check.
     when: [local-db-rebuilt]
     log-events: [database-rebuild, loading-restarted]
-    remedy: >-
-      One rebuild is expected after a gap in the data. If it recurs, check the disk and data volume on {host}, and
-      {log:local_db_rebuild|loading_restarted}.
+    remedy:
+      step: >-
+        One rebuild is expected after a gap in the data. If it recurs, check the disk and data volume on {host}, and
+        {log:local_db_rebuild|loading_restarted}.
+      action: {inspect: [disk, log]}
   registration-delayed:
     summary: Nodes have trouble registering.
     when: [registration-slow, registration-retrying]
     log-events: [node-registered]
-    remedy: Check the latency from {host} to the Elector and to object storage, and that only one Elector updates the member list.
+    remedy:
+      step: Check the latency from {host} to the Elector and to object storage, and that only one Elector updates the member list.
+      action: {inspect: [storage, network]}
   node-deregistered:
     summary: The Elector dropped a node whose heartbeats stopped.
     when: [node-deregistered]
     likelihood: likely
     explains: [server-registry-incomplete]
     log-events: [node-deregistered]
-    remedy: To identify the node, {log:node_deregistered}. It registers again when it is restarted.
+    remedy:
+      step: To identify the node, {log:node_deregistered}. It registers again when it is restarted.
+      action: {inspect: log}
   compaction-stalled:
     summary: Compaction is blocked, rejected or slow.
     when: [compaction-blocked, compaction-slow, compaction-failing]
@@ -235,15 +283,20 @@ causes:
     remedy:
       - if: [member.compaction-blocked]
         step: Find the client with the oldest watch on {member} and make it reconnect at a current revision.
+        action: {repair: clients}
       - if: [member.compaction-slow]
         step: Check the disk latency on {host} (`iostat -x 1 5`) and the size of the local database.
-      - To identify the node that rejects compaction, {log:compaction_notice_failed}. Then check that node for old watches.
+        action: {inspect: disk}
+      - step: To identify the node that rejects compaction, {log:compaction_notice_failed}. Then check that node for old watches.
+        action: {inspect: log}
   snapshots-not-created:
     summary: The Primary creates no snapshots.
     when: [snapshot-failing, snapshot-stale]
     proven-by: [snapshot-failing, snapshot-stale]
     likelihood: likely
-    remedy: Check the snapshot thresholds, the free disk space on {host} and write access to the bucket, and {log:snapshot}.
+    remedy:
+      step: Check the snapshot thresholds, the free disk space on {host} and write access to the bucket, and {log:snapshot}.
+      action: {inspect: [configuration, disk, storage, log]}
 
 remedies:
   certificate-expired.client-port:
@@ -251,6 +304,8 @@ remedies:
     step: >-
       Renew the expired certificate of {member}, and those of the other nodes. Netsy loads them only when it starts. So after the renewal, pause
       writes if you can, and {restart}. Restart one node at a time, the Elector last.
+    action: {repair: certificates, of: all}
+    then: [{run: pause-writes, of: none}, {restart: member}]
   restart-warning:
     - if: [object-storage-behind]
       step: Do not restart any running node until object storage has the Primary's records.
@@ -260,30 +315,52 @@ remedies:
     - if: [member-down, member-degraded]
       step: The degraded nodes cannot become Primary until they are restarted too.
   quorum-lost.note: Failover is impossible until a majority of the nodes is back, so keep any active Primary running.
-  quorum-writes-lost: To see which Replicas the Primary stopped counting, {log:write_path_switched|quorum_rollback|degraded}.
-  replicas-ineligible: To identify the Replica, {log:marking replica|follow stream}. Then check its disk and network latency.
-  storage-retry-pressure: >-
-    Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Also check whether requests are
-    being throttled.
-  peer-retry-pressure: Check for packet loss from {host} to the Elector and the Primary on the peer port, and {log:failed to send}.
+  quorum-writes-lost:
+    step: To see which Replicas the Primary stopped counting, {log:write_path_switched|quorum_rollback|degraded}.
+    action: {inspect: log}
+  replicas-ineligible:
+    step: To identify the Replica, {log:marking replica|follow stream}. Then check its disk and network latency.
+    action: [{inspect: log}, {inspect: [disk, network], of: voters}]
+  storage-retry-pressure:
+    step: >-
+      Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Also check whether requests are
+      being throttled.
+    action: {inspect: [storage, network]}
+  peer-retry-pressure:
+    step: Check for packet loss from {host} to the Elector and the Primary on the peer port, and {log:failed to send}.
+    action: {inspect: [network, log]}
   proposals-failing:
     - if: [member.proxy-requests-failing]
       step: >-
         The failures are forwarded writes. If requests to {leader-name} fail too, start there; otherwise check the connection from {member}
         to its peer port.
-    - The failures are in requests that {member} handles itself. {log:txn error|write_failed|level=error}.
-  proxy-requests-failing: >-
-    Check the connection from {member} to the peer port of {leader-name}, and the log of the Primary for write_failed.
-  client-requests-slow: >-
-    Check the disk latency on {host} (`iostat -x 1 5`). If only writes are slow, check the write path of the Primary and the latency of
-    object storage.
-  primary-election-slow: >-
-    To see which stage takes the time, {log:election_stage_completed|election_failed}. If netsy_elector_primary_election_contacts_total
-    has failures, look for a frozen or unreachable node, starting with the previous Primary.
-  member-lagging: Check the CPU and disk of {member} and its bandwidth to the Primary, and {log:behind|follow stream}.
-  elector-absent: Check that the nodes can read and write the lease leader/elector.json in object storage.
-  elector-multiple: >-
-    Check that all nodes use the same bucket and prefix, that their clocks agree and that they reach each other on the election port.
+      action: {inspect: network}
+    - step: The failures are in requests that {member} handles itself. {log:txn error|write_failed|level=error}.
+      action: {inspect: log}
+  proxy-requests-failing:
+    step: >-
+      Check the connection from {member} to the peer port of {leader-name}, and the log of the Primary for write_failed.
+    action: {inspect: [network, log]}
+  client-requests-slow:
+    step: >-
+      Check the disk latency on {host} (`iostat -x 1 5`). If only writes are slow, check the write path of the Primary and the latency of
+      object storage.
+    action: {inspect: [disk, storage]}
+  primary-election-slow:
+    step: >-
+      To see which stage takes the time, {log:election_stage_completed|election_failed}. If netsy_elector_primary_election_contacts_total
+      has failures, look for a frozen or unreachable node, starting with the previous Primary.
+    action: {inspect: log}
+  member-lagging:
+    step: Check the CPU and disk of {member} and its bandwidth to the Primary, and {log:behind|follow stream}.
+    action: {inspect: [cpu, disk, network, log]}
+  elector-absent:
+    step: Check that the nodes can read and write the lease leader/elector.json in object storage.
+    action: {inspect: storage}
+  elector-multiple:
+    step: >-
+      Check that all nodes use the same bucket and prefix, that their clocks agree and that they reach each other on the election port.
+    action: {inspect: [configuration, clock, network], of: voters}
 
 headlines:
   object-storage-failing: writes to object storage {are} failing

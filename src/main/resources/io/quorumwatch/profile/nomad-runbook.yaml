@@ -22,8 +22,11 @@ causes:
           If you recovered {member} alone on purpose, stop only the other servers, and keep their data. Otherwise stop it on {host} and keep a copy of its data
           directory, which has writes that they lack. Do not join it to them with that data.
         destructive: Give it their `bootstrap_expect`, join addresses and gossip key, move its data directory aside and start it.
+        action: {stop: member}
+        then: [{run: backup}, {run: replace-member, loses-writes: true}]
       - brief: *split-brain-brief
         step: *fence
+        action: {stop: member}
   gossip-failing:
     summary: A server is outside the gossip pool, because of its gossip key or a blocked port.
     when: [gossip-failing]
@@ -37,6 +40,8 @@ causes:
       step: >-
         If the log has that word, correct the gossip key: a keyring file in its data directory overrides `encrypt`. Otherwise open TCP and UDP port
         4648 between it and the other servers.
+      action: {inspect: [log, network]}
+      then: {repair: [configuration, network]}
   # Several faults lead to each of these.
   leaders-falling: {summary: "{member} sees leaders elected that commit nothing.", proven-by: []}
   connections-failing: {summary: "A running server does not accept new connections.", proven-by: []}
@@ -56,23 +61,31 @@ remedies:
           Recovery with peers.json can lose writes, so use it only if those addresses cannot be restored, and copy the data directory of
           every server first.
         - If it has a leader, check that the token in `bearer-token-file` is still valid, with `quorumwatch check --live FILE`.
-    - >-
-      Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent` and `operator`, and test it with
-      `quorumwatch check --live FILE`.
+      action: {inspect: [status, data]}
+      then: [{inspect: configuration}, {repair: agent}]
+    - step: >-
+        Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent` and `operator`, and test it with
+        `quorumwatch check --live FILE`.
+      action: {repair: agent}
   member-restarted.rejecting:
     brief: *credentials-rejected-brief
     step: *rejecting
+    action: {inspect: [status, data]}
+    then: {inspect: configuration}
   connections-failing:
     - if: [detail.accepting]
       brief: Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
       step: New connections to {member} succeed again. Wait for the condition to clear.
+      action: {inspect: status, of: voters}
     - if: [detail.unanswered]
       brief: Check whether {member} on {host} is at its file descriptor limit (/proc/PID/limits). Otherwise check the firewall.
       step: >-
         New connections to {member} hang, as they do at its file descriptor limit. On {host}, compare `ls /proc/PID/fd | wc -l` with
         /proc/PID/limits. At the limit, close the clients that leak connections (`ss -tn`) or raise LimitNOFILE. Otherwise check the firewall.
+      action: {inspect: [connections, network]}
     - if: [detail.failure=dns]
       step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
+      action: {inspect: agent}
     - if: [detail.failure=tls]
       brief: Try {member} from a client. If that fails too, check its certificate; otherwise check `limits.http_max_conns_per_client`.
       step:
@@ -81,15 +94,19 @@ remedies:
           more from that address, but still serves others. Clients that share the address are affected too.
           Close the idle ones or raise that limit.
         - Otherwise {certificate}.
+      action: {inspect: [clients, certificates, connections]}
     - brief: &scrapes-rate-limited-brief >-
         Compare the connections from the agent's address to {member} (`ss -tn`) with `limits.http_max_conns_per_client`.
       step: [*limit, "Otherwise check the file descriptor limit (LimitNOFILE) on {host}."]
+      action: {inspect: connections}
   connections-failing.first:
     brief: *scrapes-rate-limited-brief
     step: *limit
+    action: {inspect: connections}
   scrapes-rate-limited:
     brief: *scrapes-rate-limited-brief
     step: *limit
+    action: {inspect: connections}
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
       brief: Check the network between the {detail.sides}, and the disk of {member} (`df`).
@@ -99,38 +116,52 @@ remedies:
           members` shows what each side sees.
         - Also check the disk of {member} (`df`, `dmesg | tail`), because a full or failed disk looks the same.
       step: &majority Do not restart servers on the majority side.
-    - {if: [detail.majority=true], check: *sides, step: *majority}
+      action: [{inspect: network, of: voters}, {inspect: disk}]
+    - if: [detail.majority=true]
+      check: *sides
+      step: *majority
+      action: {inspect: network, of: voters}
     - brief: Check the network between the {detail.sides}, and then every disk (`df`).
       check:
         - *sides
         - "If they are connected, check every disk (`df`): a leader that cannot write steps down."
       step: Do not restart any server, because that does not reconnect them.
+      action: {inspect: [network, disk], of: voters}
   member-stopped.removed:
     brief: Unless it was retired, {start}. Keep its data directory.
     step: >-
       {member} was removed from the Raft configuration. If it was retired, take it out of the agent's configuration or, if it was discovered,
       set the parameter committee-size to {detail.votes}. Autopilot also removes a
       server that has failed, and adds it again when it returns; in that case, {start}.
+    action: {start: member}
   member-never-joined:
     - brief: &member-never-joined-brief Check the join addresses, `bootstrap_expect` and the gossip key of {member}.
       step: &join >-
         Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. Only if `nomad server members` does not list it as alive
         and `nomad agent-info` against {member} shows last_log_index = 0, run `nomad operator raft list-peers && nomad server join {host}` against
         a server of the cluster. Joining a server that has a log of its own can lose data. Change no other server until it is listed as a voter.
+      action: {inspect: configuration}
+      then: {run: join}
     - check: Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}.
+      action: {inspect: configuration}
   member-booting.first:
     brief: *member-never-joined-brief
     step: *join
+    action: {inspect: configuration}
+    then: {run: join}
   unmonitored-member-down:
     check: >-
       Find {detail.id} with `nomad operator autopilot health` (before Nomad 1.8, `nomad operator api /v1/operator/autopilot/health`), and
       check whether it runs and why the agent's configuration or discovery does not list it.
     step: Start it if it is down.
+    action: {inspect: [membership, process], of: none}
+    then: {start: none}
   quorum-lost.first:
     brief: Bring the missing voters back with their data and addresses. `quorumwatch status {cluster}` lists them.
     step: >-
       Run `nomad operator raft list-peers -stale` with a management token to list the voters, and bring the missing ones back with their data
       and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+    action: {start: absent}
 
 headlines:
   broker-paused: the evaluation broker {is} paused

@@ -143,6 +143,7 @@ rules:
     remedy: >-
       Run `nomad operator autopilot health` (before Nomad 1.8, `nomad operator api /v1/operator/autopilot/health`) to find the server,
       then check its CPU load, its disk and its network.
+    action: {inspect: [status, cpu, disk, network], of: voters}
     blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
   broker-paused:
     concern: leader
@@ -157,6 +158,7 @@ rules:
     remedy: >-
       Find out whether the pause is still needed, then run `nomad operator scheduler set-config -pause-eval-broker=false`. The setting is
       stored in Raft, so it outlasts a change of leader.
+    action: {run: resume-broker}
     blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
   jobs-rejected:
     concern: leader
@@ -171,6 +173,7 @@ rules:
     remedy: >-
       Find out whether the restriction is still needed, then run `nomad operator scheduler set-config -reject-job-registration=false`. The
       setting is stored in Raft, so it outlasts a change of leader.
+    action: {run: accept-jobs}
     blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
   # The term of an isolated server can rise too, but it learns of no leader.
   leaders-falling:
@@ -182,6 +185,7 @@ rules:
     summary: "{member} sees leaders elected that commit nothing"
     description: Each new leader steps down at once, as it does when it cannot write its log.
     remedy: Check the free space and health of every server's data disk (`df`, `dmesg | tail`). Do not delete Raft files to make room.
+    action: {inspect: disk, of: voters}
     explains: [leader-absent, leader-churn, no-serving-member, member-not-serving, partition, bond-missing, bond-flapping, quorum-lost, quorum-margin]
   apply-backlog:
     concern: raft
@@ -192,3 +196,4 @@ rules:
     summary: "{member} is slow to apply committed entries"
     description: More than {threshold} batches of entries are waiting to be applied.
     remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).
+    action: {inspect: [cpu, disk]}

@@ -30,6 +30,8 @@ causes:
         first. Stop the other primary there with
         `curl -fsS -m 5 LOCK_HOLDER_API/primary && pg_ctl stop -m fast -D DATA_DIR`, and copy its data directory: once it is not paused, Patroni
         rewinds it, which discards the writes that only it accepted. If it then does not stream, see `patronictl reinit --help`.
+      action: {run: divert-clients, of: none}
+      then: [{run: backup, of: none}, {stop: none, loses-writes: true}]
   disk-full:
     summary: The primary rejects writes for lack of space.
     proof: PostgreSQL's error in the write check.
@@ -37,6 +39,7 @@ causes:
     remedy:
       brief: Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete files in pg_wal.
       step: "{detail.error} Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete files in pg_wal."
+      action: {repair: disk}
   promotion-stuck:
     summary: A node holds the leader lock, but PostgreSQL does not leave recovery.
     when: [promotion-stuck]
@@ -48,6 +51,8 @@ causes:
         Run `ps -ef --forest` on {host}, and read the Patroni and PostgreSQL logs of {member}. Wait if it is replaying WAL, and end any
         long query that blocks the replay. If its `restore_command` hangs, repair the archive or end that command. If Patroni's
         `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl.
+      action: {inspect: log}
+      then: {inspect: process}
   dcs-unreachable:
     summary: Patroni cannot reach the distributed configuration store (DCS). No replica is promoted, and without failsafe mode the primary demotes itself.
     when: [dcs-unreachable]
@@ -58,6 +63,7 @@ causes:
         Check the DCS ({parameter.dcs}) and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
         is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
         a node with pg_ctl, because that can give two primaries.
+      action: {inspect: [dcs, network]}
   postgres-stopped:
     summary: Patroni is running on a node, but PostgreSQL is not.
     when: [postgres-stopped]
@@ -70,6 +76,8 @@ causes:
         Run `patronictl list` to see the state of {member}. Unless it is being created, read the Patroni and PostgreSQL logs on {host} and check
         the free space with `df`. If the list says "Maintenance mode: on", the cluster is paused, and Patroni neither starts PostgreSQL nor fails over.
       step: Run `patronictl resume` once the maintenance allows it.
+      action: {inspect: [log, disk, status]}
+      then: {run: resume}
   timeline-outdated:
     summary: A replica does not stream and is on an older timeline than the primary. A former primary can hold writes that keep it there.
     proof: Patroni reports both timelines, and replica-not-streaming fires.
@@ -88,9 +96,12 @@ causes:
         destructive: >-
           Then set `postgresql.use_pg_rewind` with `patronictl edit-config`, if the cluster has wal_log_hints or data checksums. Otherwise rebuild
           {member} with `patronictl reinit SCOPE {member}`.
+        action: {inspect: log}
+        then: [{run: backup}, {run: reinit, loses-writes: true}]
       - brief: *timeline-outdated-brief
         check: *forked
         step: With one, it needs a rewind or a rebuild, which discards the writes that only it has. Keep its data until the primary is healthy.
+        action: {inspect: log}
   replica-not-streaming:
     summary: A replica or standby leader has no replication connection to its primary.
     when: [replica-not-streaming]
@@ -106,20 +117,28 @@ causes:
       step: >-
         If the log says that the WAL it needs has been removed, or that the timeline has forked, see `patronictl reinit --help`: a rebuild
         erases the replica's data.
+      action: {inspect: log}
+      then: {inspect: [network, configuration]}
   sync-standby-missing:
     summary: Strict synchronous mode blocks every commit, because the primary has no synchronous standby.
     when: [sync-standby-missing]
     scope: cluster
     explains: [member-not-serving, quorum-lost, quorum-margin]
-    remedy: Run `patronictl list`, and bring back a streaming replica that does not have the tag nosync.
+    remedy:
+      step: Run `patronictl list`, and bring back a streaming replica that does not have the tag nosync.
+      action: [{inspect: status, of: voters}, {start: absent}]
 
 remedies:
-  certificate-expired.client-port: >-
-    Renew the expired certificate of {member} (`ssl_cert_file`), then run `SELECT pg_reload_conf()` there. Behind PgBouncer, renew its
-    `client_tls_cert_file` and run `RELOAD`. No restart is needed.
-  sync-standby-missing.note: >-
-    Commits wait until a synchronous standby is back, which needs the DCS ({parameter.dcs}) to accept writes. If you accept that a failover could lose them, release them with
-    `patronictl edit-config -s synchronous_mode_strict=false`, and set it to true again when `patronictl list` shows a Sync Standby.
+  certificate-expired.client-port:
+    step: >-
+      Renew the expired certificate of {member} (`ssl_cert_file`), then run `SELECT pg_reload_conf()` there. Behind PgBouncer, renew its
+      `client_tls_cert_file` and run `RELOAD`. No restart is needed.
+    action: {repair: certificates}
+  sync-standby-missing.note:
+    step: >-
+      Commits wait until a synchronous standby is back, which needs the DCS ({parameter.dcs}) to accept writes. If you accept that a failover could lose them, release them with
+      `patronictl edit-config -s synchronous_mode_strict=false`, and set it to true again when `patronictl list` shows a Sync Standby.
+    action: {run: relax-synchronous-mode, loses-writes: true}
   # Patroni stops responding for the whole of a normal shutdown, which looks the same as a freeze.
   member-frozen: &frozen
     - if: [split-brain-risk]
@@ -129,19 +148,25 @@ remedies:
       step: &fence >-
         {member} was the primary and may still accept writes. Keep clients away from it, or power off {host}, until it has rejoined as a
         replica.
+      action: {stop: member}
     - brief: Check that {host} is up, and read the end of its Patroni log. A normal shutdown looks the same.
       check: >-
         If Patroni is being stopped on {host}, wait: it does not respond while it shuts down. Otherwise check that the host is up, and
         read the end of the Patroni log there.
+      action: {inspect: [host, log]}
   split-brain-risk:
     brief: *split-brain-risk-brief
     step: *fence
+    action: {stop: member}
   member-frozen.unconfirmed: *frozen
   member-frozen.unreachable: *frozen
-  wrong-url: Set the URL of {member} (now {url}) to Patroni's REST API, which listens on `restapi.listen` (usually port 8008).
+  wrong-url:
+    step: Set the URL of {member} (now {url}) to Patroni's REST API, which listens on `restapi.listen` (usually port 8008).
+    action: {repair: agent}
   network-partition:
     check: Check the network between the {detail.sides}, and from each node to the DCS.
     step: Patroni reconnects them by itself. Do not promote a node with pg_ctl, because that can give two primaries.
+    action: {inspect: network, of: voters}
   # Fencing must not wait for restart advice, so it declares no restart.
   split-brain-risk.note:
     brief: *split-brain-risk-brief
@@ -150,9 +175,12 @@ remedies:
       PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there with
       `curl -fsS -m 5 NEW_PRIMARY_API/primary && pg_ctl stop -m fast -D DATA_DIR`, which does nothing unless the new primary holds the leader
       lock.
+    action: {stop: member}
   leader-multiple.first:
     brief: *split-brain-brief
     step: *split
+    action: {run: divert-clients, of: none}
+    then: [{run: backup, of: none}, {stop: none, loses-writes: true}]
   leader-absent.first:
     brief: >-
       Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}); otherwise read in the replicas' Patroni logs why none is
@@ -160,17 +188,27 @@ remedies:
     step: >-
       Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}). Otherwise read the Patroni logs of the replicas: none is promoted while the cluster is
       paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
-  leader-absent.note: >-
-    No replica is promoted unless the DCS ({parameter.dcs}) accepts writes, so check it first; for etcd, run `etcdctl alarm list`.
-    If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it. Then run
-    `patronictl failover`, choose the replica with the least lag, and check the result with `patronictl list`. Writes that it has not
-    received are lost.
-  quorum-lost.first: Run `patronictl list` to see the state of each node, and start the stopped ones.
-  quorum-margin: &margin >-
-    Run `patronictl list` to see which replicas are missing, not streaming or tagged nofailover, and make one available before any other work.
-  quorum-margin.first: *margin
+    action: {inspect: [status, dcs, log], of: voters}
+  leader-absent.note:
+    step: >-
+      No replica is promoted unless the DCS ({parameter.dcs}) accepts writes, so check it first; for etcd, run `etcdctl alarm list`.
+      If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it. Then run
+      `patronictl failover`, choose the replica with the least lag, and check the result with `patronictl list`. Writes that it has not
+      received are lost.
+    action: [{inspect: dcs}, {run: failover, of: none, loses-writes: true}]
+  quorum-lost.first:
+    step: Run `patronictl list` to see the state of each node, and start the stopped ones.
+    action: [{inspect: status, of: voters}, {start: absent}]
+  quorum-margin:
+    step: &margin >-
+      Run `patronictl list` to see which replicas are missing, not streaming or tagged nofailover, and make one available before any other work.
+    action: [{inspect: status, of: voters}, {start: absent}]
+  quorum-margin.first:
+    step: *margin
+    action: [{inspect: status, of: voters}, {start: absent}]
   member-never-joined:
     check: Check that `scope`, `namespace` and the DCS settings of {member} are the same as those of the other nodes.
+    action: {inspect: configuration}
 
 headlines:
   postgres-stopped: PostgreSQL {has} stopped on {subjects}

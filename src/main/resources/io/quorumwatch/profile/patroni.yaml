@@ -199,6 +199,7 @@ rules:
     remedy: >-
       Read the Patroni log on {host}, which says why its query fails. Check `postgresql.authentication.superuser` in its configuration,
       pg_hba.conf and the free connection slots. PostgreSQL is running, so do not restart it.
+    action: {inspect: [log, configuration, connections]}
   primary-without-lock:
     concern: leader
     value: holds-lock
@@ -236,6 +237,7 @@ rules:
     remedy: >-
       Read the end of the Patroni log on {host}, and check its disk with `iostat -x 1 5`. Run `patronictl list` to see which node holds the
       leader lock.
+    action: {inspect: [log, disk]}
   sync-standby-missing:
     concern: raft
     scope: leader
@@ -276,6 +278,8 @@ rules:
       Run `SELECT pg_is_wal_replay_paused()` on {member}, and look in its pg_stat_activity for long transactions, which block replay. End
       them, or run `SELECT pg_wal_replay_resume()`. Otherwise check its disk with `iostat -x 1 5`. If the delay is intended, give the node
       the tag nofailover.
+    action: {inspect: [status, clients]}
+    then: [{run: resume-replay}, {inspect: disk}]
   replay-behind:
     concern: raft
     value: {difference: [commit-index, replayed-position]}
@@ -287,6 +291,7 @@ rules:
     remedy: >-
       Run `SELECT pg_is_wal_replay_paused()` on {member}, and look for long queries in pg_stat_activity, which delay replay. Then check its
       disk with `iostat -x 1 5`.
+    action: {inspect: [status, clients, disk]}
   archive-failing:
     # All nodes usually share the command and its destination, so a switchover is no recovery.
     scope: leader
@@ -302,6 +307,7 @@ rules:
     remedy: >-
       Search the PostgreSQL log of {leader-name} for "archive", and repair the `archive_command` or its destination. Check the free space of
       its pg_wal with `df`. Do not delete files in pg_wal.
+    action: [{inspect: [log, disk], of: leader}, {repair: storage}]
     blind-spot: Only a passing write-check reads the state of WAL archiving. Its role must be allowed to read pg_stat_archiver.
   archive-behind:
     scope: leader
@@ -316,6 +322,7 @@ rules:
       Count the waiting segments on {leader-name} with `SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'`, and check
       the free space of its pg_wal with `df`. Speed up the `archive_command` or its destination, or slow down bulk writes. Do not delete
       files in pg_wal.
+    action: {inspect: [storage, disk], of: leader}
     blind-spot: Only a passing write-check reads the backlog of WAL archiving. Its role must be allowed to execute pg_ls_archive_statusdir.
   failover-paused:
     concern: leader
@@ -327,3 +334,4 @@ rules:
     summary: automatic failover is paused
     description: The cluster is in maintenance mode, so no replica would replace a failed primary.
     remedy: Run `patronictl resume` when the maintenance is finished.
+    action: {run: resume}

@@ -16,6 +16,7 @@ causes:
       step: >-
         Search the log of {member} for "audit" to find the device, and repair its destination: the collector and the network path for a
         socket, or the volume for a file. Disabling the device would lose the salt of its hashes.
+      action: [{inspect: log}, {repair: audit}]
   storage-failing:
     summary: Vault cannot use the storage backend that holds its data and elects its active node.
     when: [storage-failing]
@@ -24,6 +25,7 @@ causes:
     remedy:
       check: Check the backend in the `storage` stanza of {member}, such as Consul, and the network path to it from {host}.
       step: Vault recovers by itself when it is back. Do not restart Vault, because it would come back sealed.
+      action: {inspect: [storage, network]}
   # It cannot tell a hung disk from a hung plugin.
   requests-stuck: {summary: "Requests pile up on a node, and nothing is committed.", likelihood: likely}
   disk-stalled: &disk {explains: [requests-stuck]}
@@ -40,17 +42,23 @@ causes:
         `telemetry { unauthenticated_metrics_access = true }` in its listener. A token is not enough, because a standby then redirects to the
         leader. The settings apply at the next start, so change one node at a time, the leader last, and continue only when it is unsealed and
         `vault operator raft autopilot state` shows every node healthy.
+      action: {inspect: clients}
+      then: {repair: configuration}
 
 remedies:
   restart-warning: Have the unseal keys ready, unless the node has auto-unseal.
   credentials-rejected:
     brief: *metrics-disabled-brief
     step: *telemetry
+    action: {inspect: clients}
+    then: {repair: configuration}
   leader-stuck:
     brief: Read the end of the log of {member} to find the backend that hangs. Do not restart the standbys.
     step: >-
       Read the end of the log of {member}. A step-down or seal waits for every running request and blocks new ones, so repair any auth or
       secrets backend that hangs, such as a directory or a database. Otherwise check its storage and audit devices. Do not restart the standbys.
+    action: {inspect: log}
+    then: {inspect: [storage, audit]}
   member-frozen:
     - &backend
       if: [detail.elected_externally=true]
@@ -58,17 +66,25 @@ remedies:
         Check the storage backend first, because {member} stops responding while that hangs. If the backend is healthy, check the process of
         {member} on {host}.
       step: "Do not restart Vault until the backend responds: it could not be unsealed."
-    - {check: "{process-state}.", step: "If it does not resume, {restart}."}
-  member-frozen.unconfirmed: [*backend, {check: "{process-state}.", step: "Do not restart it while its peers still have {term:links} to it."}]
+      action: {inspect: [storage, process]}
+    - check: "{process-state}."
+      step: "If it does not resume, {restart}."
+      action: {inspect: process}
+      then: {restart: member}
+  member-frozen.unconfirmed:
+    - *backend
+    - check: "{process-state}."
+      step: "Do not restart it while its peers still have {term:links} to it."
+      action: {inspect: process}
   scrapes-rate-limited:
     brief: Exempt sys/metrics and sys/leader from the rate limit quota with the full procedure, which preserves its other settings.
     step: >-
       A rate limit quota rejects the agent's requests to {member}, which may still serve other clients. Add sys/metrics and sys/leader to
       `rate_limit_exempt_paths` in sys/quotas/config. A write replaces all of its settings, so run `vault read sys/quotas/config` first and
       write back every value that it shows. Stop if the read fails.
+    action: {repair: configuration}
   node-removed:
     - if: [member.node-removed, healthy-majority]
-      restarts: member
       brief: &node-removed-brief Find out whether the removal of {member} was intended. If not, keep its data and follow the full procedure.
       backup:
         - &retired "{member} was removed and cannot be unsealed. If that was intended, stop it and take it out of the agent's configuration."
@@ -81,9 +97,14 @@ remedies:
           Unless it has `retry_join`, run `vault operator raft join LEADER_API_ADDRESS` with `VAULT_ADDR` set to {member}. If it has joined,
           unseal it, and change no other node until `vault operator raft autopilot state` shows it as a healthy voter.
         - &no-init Do not run `vault operator init`, which would create a second cluster.
+      action: {inspect: membership}
+      then: [{run: backup, of: leader}, {run: replace-member}, {restart: member}, {run: unseal}]
     - brief: *node-removed-brief
       step: [*retired, "Otherwise keep its data, and wait until a majority of the other nodes is healthy before you bring it back."]
-  node-removed.first: *retired
+      action: {inspect: membership}
+  node-removed.first:
+    step: *retired
+    action: {inspect: membership}
   node-uninitialized:
     - if: [healthy-majority]
       brief: Check that the data volume of {member} is mounted. Do not run `vault operator init`, which would create a second cluster.
@@ -91,11 +112,16 @@ remedies:
         - Check that the data volume of {member} is mounted at the `path` of its Raft storage, and continue only if it is.
         - *join
         - *no-init
+      action: {inspect: disk}
+      then: [{run: join}, {run: unseal}]
     - step:
         - &first >-
           Check that the data volume of {member} is mounted at the `path` of its Raft storage, and bring back the nodes that have data.
           Run `vault operator init` only for a new cluster, and on one node: anywhere else it creates a second cluster.
-  node-uninitialized.first: *first
+      action: [{inspect: disk}, {start: absent}]
+  node-uninitialized.first:
+    step: *first
+    action: [{inspect: disk}, {start: absent}]
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
       brief: Check the network between the {detail.sides}, and the disk of {member} (`df`).
@@ -105,20 +131,28 @@ remedies:
         - Also check the disk of {member} (`df`, `dmesg | tail`), because a full or failed disk looks the same.
         - In OpenBao and before Vault 1.19, so does a removed node, which `vault operator raft list-peers` no longer shows.
       step: &majority Do not restart nodes on the majority side.
-    - {if: [detail.majority=true], check: *sides, step: *majority}
+      action: [{inspect: network, of: voters}, {inspect: disk}]
+    - if: [detail.majority=true]
+      check: *sides
+      step: *majority
+      action: {inspect: network, of: voters}
     - brief: Check the network between the {detail.sides}, and then every disk (`df`).
       check:
         - *sides
         - "If they are connected, check every disk (`df`): a leader that cannot write steps down."
       step: Do not restart any node, because that does not reconnect them.
+      action: {inspect: [network, disk], of: voters}
   member-stopped:
     - if: [detail.needed]
       brief: Start and unseal {detail.needed_with_hosts}.
       step:
         - Start and unseal {detail.needed} to restore quorum.
         - &start "{start}, then run `vault operator unseal` against it, unless it has auto-unseal."
-    - *start
+      action: [{start: needed}, {run: unseal, of: needed}]
+    - step: *start
+      action: [{start: member}, {run: unseal}]
     - check: Check whether {member} is running on {host}, and listens at {url}.
+      action: {inspect: process}
   member-not-rejoined:
     brief: Compare the address of {member} in `vault operator raft list-peers` with its `cluster_addr`, and check that {leader-name} reaches it.
     check: >-
@@ -126,16 +160,21 @@ remedies:
       with, and the node must be reachable there. If they agree, check that {leader-name} can connect to that port, and read the log of
       {member}: it may be receiving a snapshot.
     step: Stop no other node until it has rejoined.
+    action: {inspect: [membership, network]}
+    then: {inspect: log}
   unmonitored-member-down:
     check: >-
       Find {detail.id} with `vault operator raft list-peers`, and check whether it runs and why the agent's configuration or discovery does
       not list it.
     step: Start and unseal it if it is down.
+    action: {inspect: [membership, process], of: none}
+    then: [{start: none}, {run: unseal, of: none}]
   quorum-lost.first:
     brief: Run `vault status` against each node, then start and unseal the missing ones with their data.
     step: >-
       Run `vault status` against each node, then start and unseal the missing ones with their data. Recovery with peers.json can lose writes,
       so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+    action: [{inspect: status, of: voters}, {start: absent}, {run: unseal, of: voters}]
 
 headlines:
   metrics-disabled: "{subjects} {is} refusing requests for metrics"

@@ -152,6 +152,7 @@ rules:
     remedy: >-
       Run `vault status` and `vault operator unseal` with `VAULT_ADDR` set to {member}. With auto-unseal, check that {host} can reach the key
       service.
+    action: {run: unseal}
     explains: &absent [quorum-lost, quorum-margin, partition, bond-missing, bond-flapping, leader-absent, member-not-serving, autopilot-unhealthy]
   node-removed:
     value: removed
@@ -179,6 +180,7 @@ rules:
     remedy: >-
       Free space on the audit volume of {member} (`df`) by archiving old logs, or repair the destination of its audit device. Send Vault SIGHUP if you replace the
       file. Disabling the device would lose the salt of its hashes.
+    action: {repair: audit}
     explains: [member-not-serving]
   # A request waits for every audit device twice, so this latency reaches a client's usual timeout.
   audit-slow:
@@ -199,6 +201,7 @@ rules:
     summary: "an audit device of {member} fails"
     description: That device misses records. Vault serves while another one works.
     remedy: Find the device with `vault audit list -detailed` and in the log of {member}, and repair its destination.
+    action: {repair: audit}
   storage-failing:
     value: storage-error
     above: 0
@@ -216,6 +219,7 @@ rules:
     summary: "{member} fails to look up its leader"
     description: It responds with status 500, and cannot forward requests.
     remedy: Run `vault status` against {member}, which prints the error, and read its log. Keep clients away from it meanwhile.
+    action: {inspect: [status, log]}
     explains: *absent
   fsync-slow:
     value: {ratio: [{rate: log-write-milliseconds, window: 20s}, {rate: log-writes, window: 20s}]}
@@ -242,6 +246,7 @@ rules:
     remedy: >-
       Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it does,
       `vault read sys/in-flight-req` shows which requests wait.
+    action: {inspect: [disk, status]}
     explains: [no-serving-member, member-not-serving]
   autopilot-unhealthy:
     concern: raft
@@ -254,6 +259,7 @@ rules:
     remedy: >-
       Run `vault operator raft autopilot state` to find the node, then check its process and its cluster port. A node whose host is gone
       for good still counts towards the quorum, until you take it out with `vault operator raft remove-peer`.
+    action: {inspect: [status, process, network], of: voters}
   apply-backlog:
     concern: raft
     value: fsm-pending
@@ -264,6 +270,7 @@ rules:
     summary: "{member} is slow to apply committed entries"
     description: More than {threshold} batches of entries are waiting to be applied.
     remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).
+    action: {inspect: [cpu, disk]}
   # Vault Agent renews or replaces a token before its last tenth. After the expiry, lookups fail and the rule stays active.
   token-expiring:
     scope: leader
@@ -274,6 +281,7 @@ rules:
     summary: the agent's Vault token expires soon or has expired
     description: Without a valid token, the agent cannot read the member list or check writes.
     remedy: Write a new token to the agent's token file, or let Vault Agent keep that file fresh.
+    action: {repair: agent}
   file-descriptors-low:
     value: {ratio: [open-fds, max-fds]}
     above: 0.8
@@ -282,4 +290,5 @@ rules:
     summary: "{member} is running out of file descriptors"
     description: The share of the file descriptor limit that is in use is above {threshold}.
     remedy: Find the client that leaks connections with `ss -tn` on {host}, or raise LimitNOFILE for Vault.
+    action: {repair: connections}
     explains: [connections-failing]

@@ -23,7 +23,10 @@ causes:
         step: >-
           {exit-log}. The usual reason is more concurrent clients than its stream buffer holds (1024 by default). Split the publishers over
           several instances, each with its own ZIPNET_INSTANCE, or have zipnet-node built with a larger `with_buffer_size`.
+        action: {inspect: log}
+        then: {repair: configuration}
       - check: "{exit-log}."
+        action: {inspect: log}
   aggregator-stopped:
     summary: The aggregator's port refuses connections.
     proof: Its port refuses connections after it was seen running.
@@ -32,9 +35,11 @@ causes:
     explains: [member-down, clients-missing, rounds]
     before: member-stopped
     remedy:
-      - >-
-        {start}.
+      - step: >-
+          {start}.
+        action: {start: member}
       - check: Check whether {member} is running on {host}, and listens at {url}.
+        action: {inspect: process}
 
   # Stuck rounds, in the order of zipnet's checklist. The second item, election-unsettled, is inherited.
   clients-absent:
@@ -43,14 +48,16 @@ causes:
     explains: [clients-missing, commit-frozen, rounds]
     before: election-unsettled
     remedy:
-      - restarts: any
-        brief: Start clients or cover traffic. If enough are running, check that they reach the aggregator.
+      - brief: Start clients or cover traffic. If enough are running, check that they reach the aggregator.
         step: >-
           Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS (now {parameter.min-participants}). It is part of the state
           machine's signature, so every server needs the same value: servers with different values do not bond, and no round finalizes until
           the last one has restarted. Restart them one at a time, each only when the previous one runs again. To count the clients,
           {metric:zipnet_client_registry_size}. If enough are running, check that they reach the aggregator.
+        action: {repair: clients, of: none}
+        then: [{repair: configuration, of: voters}, {restart: voters}]
       - check: Check that the clients are running and reach the aggregator. To count them, {metric:zipnet_client_registry_size}.
+        action: {inspect: clients, of: none}
   client-bundles-not-replicated:
     summary: Clients are running, but their bundles are not in the committee's ClientRegistry.
     proof: More monitored clients run than the registry holds, or the aggregator has logged a registration that it lacks.
@@ -60,17 +67,19 @@ causes:
       check: >-
         Check that every client can reach the aggregator (ZIPNET_BOOTSTRAP or universe discovery), then wait one gossip cycle, about 15 s.
         The aggregator should log "registering client bundle" for each client.
+      action: {inspect: [clients, network], of: none}
   server-bundle-missing:
     summary: A committee server has not published its bundle to the ServerRegistry.
     proof: The size of the registry, while the committee is healthy.
     explains: [server-registry-incomplete, commit-frozen, rounds]
     remedy:
-      restarts: any
       brief: Find in the servers' logs which one has not published its bundle, then follow the full procedure.
       step: >-
         Restart the server whose bundle is missing; it publishes the bundle at startup. The metrics do not identify it, so if the logs do not
         either, restart the servers one at a time until zipnet_server_registry_size equals the committee size, each only when the
         previous one is bonded again.
+      action: {inspect: log, of: voters}
+      then: {restart: voters}
   aggregate-missing:
     summary: Rounds open, but no aggregate reaches the committee.
     proof: The servers report that the round waits for it, or the aggregator's log shows none.
@@ -78,6 +87,8 @@ causes:
     remedy:
       check: Check that the clients are sending (they log "sealed envelope"), then {log:forwarded aggregate|error|panicked}.
       step: If clients send and nothing is forwarded, {restart}.
+      action: {inspect: [clients, log]}
+      then: {restart: member}
   partial-missing:
     summary: A running, bonded server submits no partials. A round needs one from every server.
     proof: The other servers have submitted theirs, while the committee is healthy.
@@ -85,6 +96,8 @@ causes:
     remedy:
       check: "{log:submitted partial|partial|error|panicked}."
       step: If it does not resume, {restart}.
+      action: {inspect: log}
+      then: {restart: member}
 
   participants-dropped:
     summary: Many clients have stopped taking part in rounds.
@@ -97,6 +110,7 @@ causes:
       check: >-
         Check the publishers: that they are running, log "sealed envelope" and reach the aggregator. To count the registered clients,
         {metric:zipnet_client_registry_size}. If the lower level is intended, the warning ends by itself within 30 minutes.
+      action: {inspect: [clients, network], of: none}
 
   settings-changing:
     summary: Some servers have restarted with settings that give another group, so they do not bond with the rest.
@@ -104,7 +118,6 @@ causes:
     explains: [member-booting, attestation-refused, discovery-slow, server-registry-incomplete, clients-missing, connectivity, leadership, history, progress, rounds]
     before: wrong-group
     remedy:
-      restarts: named
       brief: >-
         Find out whether the change of settings was intended, then finish or undo it with the full procedure. No round finalizes until all
         servers agree.
@@ -113,38 +126,50 @@ causes:
         instance and minimum), and leave the others running.
         If you are changing ZIPNET_MIN_PARTICIPANTS or another setting that determines the group, finish the change:
         restart {detail.remaining} with the new value, one at a time, each only when the previous one runs again. No round finalizes until all servers agree.
+      action: {inspect: configuration, of: voters}
+      then: {restart: detail.remaining}
   wrong-group:
     remedy:
       check: >-
         Compare the settings of {member} with those of its peers (committee secret, universe, heartbeat, instance and
         ZIPNET_MIN_PARTICIPANTS determine the group), and check that its configured address is correct.
+      action: {inspect: configuration}
 
   # Escalations.
   duplicate-client:
     summary: Two clients use the same ClientId, so a bundle may have been forged.
     proof: A log line.
     explains: [escalation]
-    remedy: >-
-      Keep the logs of {member} and escalate this as a security incident: two clients share a ClientId.
+    remedy:
+      step: >-
+        Keep the logs of {member} and escalate this as a security incident: two clients share a ClientId.
+      action: {escalate: member}
   broadcast-server-mismatch:
     summary: A Broadcasts entry lists a different number of servers than the committee has.
     proof: A log line.
     explains: [escalation]
-    remedy: >-
-      Check that the committee size of {cluster} is configured correctly in the agent. If it is, keep the logs of {member} and escalate to
-      the zipnet maintainers.
+    remedy:
+      step: >-
+        Check that the committee size of {cluster} is configured correctly in the agent. If it is, keep the logs of {member} and escalate to
+        the zipnet maintainers.
+      action: {inspect: agent}
+      then: {escalate: member}
   unexpected-commit:
     summary: A log reports a commit or revert outside the normal Raft lifecycle.
     proof: A log line.
     explains: [escalation]
-    remedy: Keep the logs of all servers and escalate to the zipnet maintainers. For context, {log:committed|reverted}.
+    remedy:
+      step: Keep the logs of all servers and escalate to the zipnet maintainers. For context, {log:committed|reverted}.
+      action: {escalate: member}
   wrong-universe:
     summary: A publisher reports WrongUniverse.
     proof: A log line.
     explains: [escalation]
-    remedy: >-
-      Compare the deployment's ZIPNET_UNIVERSE with the zipnet::UNIVERSE constant that the publisher was built with. Keep the logs of
-      {member} and escalate to the owner of the wrong value.
+    remedy:
+      step: >-
+        Compare the deployment's ZIPNET_UNIVERSE with the zipnet::UNIVERSE constant that the publisher was built with. Keep the logs of
+        {member} and escalate to the owner of the wrong value.
+      action: [{inspect: configuration}, {escalate: member}]
 
 remedies:
   client-bundles-not-replicated.registered:
@@ -152,42 +177,61 @@ remedies:
     check: >-
       {member} registers clients, but their bundles do not reach the committee. Check its connection to the servers (ZIPNET_BOOTSTRAP or
       universe discovery), then wait one gossip cycle, about 15 s.
+    action: {inspect: network}
   aggregate-missing.unmonitored:
     check: Check that the aggregator is running and logs "forwarded aggregate", and that the clients log "sealed envelope".
+    action: {inspect: [process, log, clients], of: none}
   aggregate-missing.forwarded:
     check: >-
       {member} forwards aggregates, but the leader submits none. Check the network between {member} and {leader-name}, and that the
       aggregates have participants.
+    action: {inspect: network}
   aggregate-missing.clients-active:
     brief: >-
       {log:forwarded aggregate|error|panicked}.
     step: >-
       Clients are sending, but no aggregate is forwarded. {log:forwarded aggregate|error|panicked}, then {restart}.
-  aggregate-missing.clients-idle: >-
-    No monitored client is sealing envelopes. Start clients or cover traffic. If other clients are sending, {log:forwarded
-    aggregate|error|panicked}.
-  escalation: Keep the logs of {member} and escalate to the zipnet maintainers.
-  unknown.late-member: >-
-    {log:submitted partial|partial|error|panicked}.
+    action: {inspect: log}
+    then: {restart: member}
+  aggregate-missing.clients-idle:
+    step: >-
+      No monitored client is sealing envelopes. Start clients or cover traffic. If other clients are sending, {log:forwarded
+      aggregate|error|panicked}.
+    action: {repair: clients, of: none}
+    then: {inspect: log}
+  escalation:
+    step: Keep the logs of {member} and escalate to the zipnet maintainers.
+    action: {escalate: member}
+  unknown.late-member:
+    step: >-
+      {log:submitted partial|partial|error|panicked}.
+    action: {inspect: log}
   universe-discovery-slow:
     brief: &universe-discovery-slow-brief Check the relays and the DHT (pkarr, Mainline).
     check: Treat {detail.clusters} as one incident. Check the relays and the DHT (pkarr, Mainline).
     step: >-
       To work around them, set ZIPNET_BOOTSTRAP to a known peer id on every other node, use mDNS on a LAN, or run a dedicated bootstrap node
       at a fixed public address.
+    action: {inspect: relay}
+    then: {repair: configuration, of: all}
   discovery-slow:
     brief: *universe-discovery-slow-brief
     check: Check the relays and the DHT (pkarr, Mainline).
     step: >-
       To work around them, set ZIPNET_BOOTSTRAP to a known peer id on every other node, use mDNS on a LAN, or run a dedicated bootstrap node
       at a fixed public address.
+    action: {inspect: relay}
+    then: {repair: configuration, of: all}
   relay-unreachable:
     check: Check that the members reach their relay (curl the relay's /ping from a member's host), and their bootstrap peers.
     step: If they reach the relay, list known bootstrap peers in ZIPNET_BOOTSTRAP on every other node.
+    action: {inspect: relay}
+    then: {repair: configuration, of: all}
   universe-incident.note:
     - unless: [discovery-slow]
       step: >-
         {detail.clusters} failed together, so also check what they share: relays, the DHT and the network.
+      action: {inspect: [relay, network], of: all}
   round-stall.note: >-
     Meanwhile publishers may report ConnectTimeout, which the client library also reports for a wrong instance name.
   leader-multiple.note: >-
@@ -201,11 +245,16 @@ remedies:
         Failed servers rejoin when they start. If a majority is permanently lost, first back up the logs, configuration and Broadcasts of
         the remaining servers.
       destructive: Only then retire the instance and deploy a new one under a new name; zipnet v1 cannot recover a lost majority.
-  resources-outside-baseline: >-
-    Check the CPU and memory use of {member} on {host} (`top`). If the load is expected for this deployment, adjust the baseline thresholds.
-  traffic-outside-baseline: >-
-    Check that the parameters broadcast-bytes and expected-clients match the deployment, then check which peers exchange the extra traffic
-    with {member}.
+      action: [{run: backup, of: voters}, {run: new-instance, of: none, loses-writes: true}]
+  resources-outside-baseline:
+    step: >-
+      Check the CPU and memory use of {member} on {host} (`top`). If the load is expected for this deployment, adjust the baseline thresholds.
+    action: {inspect: [cpu, memory]}
+  traffic-outside-baseline:
+    step: >-
+      Check that the parameters broadcast-bytes and expected-clients match the deployment, then check which peers exchange the extra traffic
+      with {member}.
+    action: {inspect: [agent, network]}
 
 headlines:
   settings-changing: the servers {are} running with different settings

@@ -96,6 +96,7 @@ rules:
     remedy: >-
       If you added a server, add it to the members of {cluster} in the agent's configuration, and reload. If you leave servers out on purpose,
       set the parameter committee-size. If nobody added one, keep the logs and escalate this as a security incident: it has the committee's secret.
+    action: [{inspect: membership, of: none}, {repair: agent}]
 
 restart-advice:
   # Each group has its own leader, and no round finalizes, until the last server has restarted.

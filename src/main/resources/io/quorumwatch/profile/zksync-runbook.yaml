@@ -12,7 +12,9 @@ causes:
     when: [data-diverged]
     explains: [component-affected, component-stalled, sync-behind, member-unstable]
     data-at-risk: true
-    remedy: "Take {member} out of the load balancer and keep its data. Run `curl -s {url}` to find the diverging batch, and compare it with L1 and another node."
+    remedy:
+      step: "Take {member} out of the load balancer and keep its data. Run `curl -s {url}` to find the diverging batch, and compare it with L1 and another node."
+      action: [{run: divert-clients}, {inspect: data}]
   member-stopped:
     explains: [sync-behind]
   crash-loop:
@@ -25,8 +27,10 @@ causes:
         brief: &crash-loop-brief >-
           {exit-log}. Keep its database and RocksDB directories.
         step: "{member} reported: {detail.says}. To find out why it keeps exiting, {exit-log}. Keep its database and RocksDB directories."
+        action: {inspect: log}
       - brief: *crash-loop-brief
         step: "To find out why {member} keeps exiting, {exit-log}. Keep its database and RocksDB directories."
+        action: {inspect: log}
   member-unready:
     summary: "A component of the node is not running."
     when: [member-unready]
@@ -37,19 +41,25 @@ causes:
         step: >-
           {member} reports: {detail.says}. Search its log for those components, and check what they depend on, such as Postgres for the
           database. `curl -s {url}` shows their details.
-      - &unready "Run `curl -s {url}` to see which component is not ready, then search the log of {member} for that component."
+        action: {inspect: [log, status]}
+      - step: &unready "Run `curl -s {url}` to see which component is not ready, then search the log of {member} for that component."
+        action: {inspect: [log, status]}
   node-data-outdated:
     summary: "One node went back to an earlier block, while the chain and the other nodes did not."
     proof: The main node and a peer still have the blocks that it lost.
     explains: [node-rolled-back, sync-behind, member-unstable]
-    remedy: >-
-      Only {member} went back, so check whether its Postgres was restored from a dump or failed over to a lagging replica. Keep it out of the
-      load balancer until it has caught up.
+    remedy:
+      step: >-
+        Only {member} went back, so check whether its Postgres was restored from a dump or failed over to a lagging replica. Keep it out of the
+        load balancer until it has caught up.
+      action: [{inspect: data}, {run: divert-clients}]
   snapshot-recovery:
     summary: "The node is recovering from a snapshot."
     when: [member-booting]
     explains: [chain-unavailable]
-    remedy: "Keep {member} out of the load balancer. Run `curl -s {url}` and check that storage_logs_chunks_left_to_process is falling."
+    remedy:
+      step: "Keep {member} out of the load balancer. Run `curl -s {url}` and check that storage_logs_chunks_left_to_process is falling."
+      action: [{run: divert-clients}, {inspect: status}]
   main-node-unreachable:
     summary: "The main node cannot be reached, or does not respond in time."
     when: [main-node-unreachable]
@@ -59,6 +69,7 @@ causes:
       step: >-
         Call eth_blockNumber on the main node's URL from {host}, then from another network. If both fail or take over 3 s, check the main node or
         contact the chain's operator. Otherwise check DNS, firewalls and rate limits on {host}. Restarting {member} does not help.
+      action: {inspect: [upstream, network]}
   blocks-stopped:
     summary: "The chain produces no blocks."
     when: [blocks-stopped, block-too-old]
@@ -70,38 +81,63 @@ causes:
       step: >-
         Check whether transactions are waiting: the sequencer seals no empty blocks. If they are, search the main node's log for state_keeper and
         check its Postgres, or contact the chain's operator. If the chain is often idle, raise busy-blocks or the limit of block-too-old.
+      action: {inspect: [clients, upstream]}
   sync-behind:
     summary: "The node receives or applies blocks more slowly than the chain produces them."
     when: [sync-behind]
     proven-by: [sync-behind]
     likelihood: likely
     explains: [member-unstable]
-    remedy: "Check that {member} can reach the main node, and check its Postgres and disk latency."
+    remedy:
+      step: "Check that {member} can reach the main node, and check its Postgres and disk latency."
+      action: {inspect: [upstream, storage, disk]}
 remedies:
-  member-unready.first: *unready
-  chain-unavailable: "GET /api/v1/clusters/{cluster}/components shows which components are not ready. A node that is missing there is unreachable."
-  component-affected.first: &affected "Run `curl -s {url}` and read the details of the affected component."
+  member-unready.first:
+    step: *unready
+    action: {inspect: [log, status]}
+  chain-unavailable:
+    step: "GET /api/v1/clusters/{cluster}/components shows which components are not ready. A node that is missing there is unreachable."
+    action: {inspect: status, of: all}
+  component-affected.first:
+    step: &affected "Run `curl -s {url}` and read the details of the affected component."
+    action: {inspect: status}
   component-affected:
     - if: [detail.says]
       step: ["{member} reports: {detail.says}.", *affected]
-    - *affected
-  batches-uncommitted: >-
-    Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
-    node. Otherwise check the main node's tree, eth_tx_aggregator and eth_tx_manager, its L1 endpoint and the balance of its operator accounts.
-  batches-unproven: >-
-    Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
-    node. Otherwise check the provers, then the main node's eth_tx_manager and the balance of its operator accounts.
-  batches-unexecuted: >-
-    Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
-    node. Otherwise check the chain's execution delay, then the main node's eth_tx_manager and the balance of its operator accounts.
-  connection-pool-full: >-
-    Look for slow or blocked queries of {member} in pg_stat_activity. Enlarge its pool only if they are fast and Postgres has connections to spare.
-  component-stalled.first: &stalled "Search the log of {member} for the stalled component, and check what it depends on: Postgres, the disk, the L1 endpoint or the main node."
+      action: {inspect: status}
+    - step: *affected
+      action: {inspect: status}
+  batches-uncommitted:
+    step: >-
+      Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
+      node. Otherwise check the main node's tree, eth_tx_aggregator and eth_tx_manager, its L1 endpoint and the balance of its operator accounts.
+    action: {inspect: [status, upstream]}
+  batches-unproven:
+    step: >-
+      Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
+      node. Otherwise check the provers, then the main node's eth_tx_manager and the balance of its operator accounts.
+    action: {inspect: [status, upstream]}
+  batches-unexecuted:
+    step: >-
+      Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
+      node. Otherwise check the chain's execution delay, then the main node's eth_tx_manager and the balance of its operator accounts.
+    action: {inspect: [status, upstream]}
+  connection-pool-full:
+    step: >-
+      Look for slow or blocked queries of {member} in pg_stat_activity. Enlarge its pool only if they are fast and Postgres has connections to spare.
+    action: {inspect: [storage, connections]}
+  component-stalled.first:
+    step: &stalled "Search the log of {member} for the stalled component, and check what it depends on: Postgres, the disk, the L1 endpoint or the main node."
+    action: {inspect: [log, status]}
   component-stalled:
     - if: [detail.says]
       step: ["{member} reports: {detail.says}.", *stalled]
-    - *stalled
-  node-rolled-back: "Ask the chain's operator whether blocks were reverted. Check that {member} syncs again, and re-index anything that read the reverted blocks."
+      action: {inspect: log}
+    - step: *stalled
+      action: {inspect: log}
+  node-rolled-back:
+    step: "Ask the chain's operator whether blocks were reverted. Check that {member} syncs again, and re-index anything that read the reverted blocks."
+    action: [{escalate: member}, {inspect: status}]
 
 headlines:
   member-unready: a component of {subjects} {is} not running

@@ -14,11 +14,15 @@ causes:
           Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
         backup: &fence Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
         destructive: Restore the `server.N` lines in its zoo.cfg, move its version-2 directories aside and start it.
+        action: {stop: member}
+        then: [{run: backup}, {run: replace-member, loses-writes: true}]
       - brief: *split-brain-brief
         step:
           - *fence
           - Restore the `server.N` lines in its zoo.cfg, but leave it stopped until the other servers are healthy.
           - If all ran standalone, choose whose data to keep, and start every server on new directories with its own myid and a copy of that data.
+        action: {stop: member}
+        then: {repair: configuration}
   file-descriptors-exhausted: {explains: [connections-rejected, file-descriptors-low]}
   disk-stalled: {when: [fsync-stalled]}
   digest-mismatch:
@@ -30,12 +34,16 @@ causes:
       step: >-
         Move clients away from {member}, and keep a copy of dataDir and dataLogDir of every server. Then compare /commands/hash on their
         AdminServers: it lists recent digests by zxid, and the server that differs from the majority is the damaged one.
+      action: [{run: divert-clients}, {run: backup, of: voters}]
+      then: {inspect: data, of: voters}
 
 remedies:
   split-brain.stopped: *split
-  wrong-url: >-
-    Set the URL of {member} (now {url}) to its AdminServer, which listens on `admin.serverPort` (8080 by default). The client port does
-    not speak HTTP.
+  wrong-url:
+    step: >-
+      Set the URL of {member} (now {url}) to its AdminServer, which listens on `admin.serverPort` (8080 by default). The client port does
+      not speak HTTP.
+    action: {repair: agent}
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
       brief: Check the network between the {detail.sides}, and the disk of {member} (`df`).
@@ -45,49 +53,71 @@ remedies:
           are open, read the server logs for election, authentication and synchronisation errors.
         - Also check the disk of {member} (`df`, `iostat -x 1 5`), because the leader drops a follower that does not confirm writes in time.
       step: &majority Do not restart servers on the majority side.
-    - {if: [detail.majority=true], check: *sides, step: *majority}
+      action: [{inspect: network, of: voters}, {inspect: disk}]
+    - if: [detail.majority=true]
+      check: *sides
+      step: *majority
+      action: {inspect: [network, log], of: voters}
     - brief: Check the network between the {detail.sides}, and then every disk (`df`).
       check:
         - *sides
         - "If they are connected, check every transaction log disk with `df`, because a leader that cannot write steps down."
       step: Do not restart any server, because that does not reconnect them.
+      action: {inspect: [network, disk], of: voters}
   member-stopped:
     - if: [detail.needed]
       brief: Start {detail.needed_with_hosts}.
       step: Start {detail.needed} to restore quorum. {start}.
+      action: {start: needed}
     - if: [detail.voter=false]
       step: >-
         {member} is not a voter: it is an observer, or it was removed. If `zkCli.sh config` does not list it, it cannot start, so take it
         out of the agent's configuration. If it is listed, {start}.
-    - "{start}."
+      action: [{inspect: membership}, {start: member}]
+    - step: "{start}."
+      action: {start: member}
     - check: Check whether {member} is running on {host}, and listens at {url}.
+      action: {inspect: process}
   member-stopped.unconfirmed:
     check: Check that the AdminServer of {member} is on (`admin.enableServer`) and listens at {url}.
     step: >-
       The server may be running and part of the quorum, so do not stop it unless `quorumwatch safe-to-restart` approves. If it has no
       process, {start}.
+    action: {inspect: [configuration, process]}
+    then: {start: member}
   member-frozen:
     check: "{process-state}. A long garbage collection or swapping also stops a server, so check `vmstat 1`."
     step: If it does not resume, {restart}.
+    action: {inspect: [process, memory]}
+    then: {restart: member}
   member-not-rejoined:
     brief: Check that {member} and the other servers reach each other's election and quorum ports, usually 3888 and 2888.
     check: >-
       Check that new connections pass between {member} and the other servers on the election port and the quorum port, usually 3888 and
       2888, and that its `server.N` line has its present address everywhere. If so, read its log: it may be loading a snapshot.
     step: Stop no other server, because it may not rejoin either.
+    action: {inspect: network}
+    then: {inspect: [configuration, log]}
   member-never-joined:
     check: Check that the file myid of {member} matches its `server.N` line, and that those lines are the same on every server.
+    action: {inspect: configuration}
   disk-stalled:
     check: Check the disk of the transaction log of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`).
     step: "Do not restart other servers: {member} confirms no write, so the quorum may need them all."
+    action: {inspect: disk}
   disk-slow:
     check: Run `iostat -x 1 5` on {host}.
     step: Give the transaction log of {member} a disk of its own with `dataLogDir`.
+    action: {inspect: disk}
   unmonitored-member-down:
     check: >-
       Look up server {detail.id} in /commands/voting_view on the AdminServer of a serving server, and check whether it runs and why the
       agent's configuration or discovery does not list it.
     step: Start it if it is down.
-  quorum-lost.first: >-
-    Run `zkServer.sh status` on each server, and start the stopped ones with their data. A server without a quorum reports that it is
-    probably not running even though it is, so check its process too.
+    action: {inspect: [membership, process], of: none}
+    then: {start: none}
+  quorum-lost.first:
+    step: >-
+      Run `zkServer.sh status` on each server, and start the stopped ones with their data. A server without a quorum reports that it is
+      probably not running even though it is, so check its process too.
+    action: [{inspect: [status, process], of: voters}, {start: absent}]

@@ -145,6 +145,7 @@ rules:
     remedy: >-
       Search the log of {member} for "Too many connections", which names the address. Fix that client if it leaks connections; if many
       clients share the address, raise `maxClientCnxns` in zoo.cfg. If the log says "Too many open files" instead, raise LimitNOFILE.
+    action: [{inspect: log}, {repair: connections}]
     explains: [client-check-failing]
     blind-spot: /commands/monitor has this counter only with the default or the Prometheus metrics provider.
   file-descriptors-low:
@@ -155,3 +156,4 @@ rules:
     summary: "{member} is running out of file descriptors"
     description: The share of the file descriptor limit that is in use is above {threshold}.
     remedy: Find the client that leaks connections in /commands/connections on the AdminServer of {member}, or raise LimitNOFILE.
+    action: {repair: connections}

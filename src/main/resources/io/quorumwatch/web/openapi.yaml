@@ -703,6 +703,26 @@ components:
                   cluster: {type: string}
                   member: {type: string}
                   schema_version: {const: 1}
+    Step:
+      type: object
+      description: The first safe action of a procedure, which messages show. Absent once resolved, and from an older agent.
+      properties:
+        cause: {type: string, description: "Only in the incident's own `step`, which is that of its message. HTTP API only."}
+        text: {type: string}
+        restarts: {type: boolean, description: Whether the text orders a restart.}
+        restores: {type: boolean, description: Whether it supplies what the service lacks.}
+        actions: {type: array, items: {$ref: "#/components/schemas/Action"}, description: "What the text asks for, in order."}
+        then: {type: array, items: {$ref: "#/components/schemas/Action"}, description: What the rest of the procedure asks for.}
+    Action:
+      type: object
+      properties:
+        kind: {enum: [start, restart, stop, inspect, repair, run, escalate, wait, other]}
+        members: {type: array, items: {type: string}}
+        count: {type: integer, description: How many of the members are enough.}
+        aspects: {type: array, items: {type: string}, description: "What to inspect or repair, such as `disk` or `dcs`."}
+        command: {type: [string, "null"], description: "What to run, such as `unseal`."}
+        loses_writes: {type: boolean, description: Whether it can lose acknowledged writes.}
+        refused: {type: boolean, description: Whether restart advice refuses this restart now.}
     Health:
       description: 200 when the status is `ready` or `affected`, else 503.
       content:
@@ -972,6 +992,7 @@ components:
               recovering: {type: boolean, description: "The condition is no longer observed, and fires only until its recovery is certain."}
               summary: {type: string, description: "What the condition means. HTTP API only, for clusters that are still configured."}
               description: {type: string, description: A longer form of the summary.}
+        step: {$ref: "#/components/schemas/Step"}
         causes:
           type: array
           description: Ranked causes; never empty. Present faults come before earlier ones, and proven causes before guesses.
@@ -989,18 +1010,32 @@ components:
               explains: {type: array, items: {type: string}, description: The conditions of the incident that this cause explains.}
               recovered: {type: boolean, description: Whether the fault has ended and its member has served again.}
               headline: {type: [string, "null"], description: 'The cause as part of a sentence, such as "etcd-2 has stopped".'}
-              first_step:
-                type: object
-                description: The first safe action, which messages show instead of the whole step. Absent if they show all of it.
-                properties:
-                  text: {type: string}
-                  restarts: {type: boolean, description: Whether the text orders a restart.}
-                  restores: {type: boolean, description: Whether it starts the members that the service lacks.}
+              first_step: {$ref: "#/components/schemas/Step"}
               disruptive: {type: boolean, description: "Whether the next step stops a member that serves, or can lose data."}
               alternative: {type: boolean, description: Whether it is only another possible explanation.}
               restarts: {type: array, items: {type: string}, description: "The members that the next step restarts, or lets the reader choose from."}
               unknown: {type: array, items: {type: string}}
               next: {type: string, description: The next command or step.}
+    Step:
+      type: object
+      description: The first safe action of a procedure, which messages show. Absent once resolved, and from an older agent.
+      properties:
+        cause: {type: string, description: "Only in the incident's own `step`, which is that of its message. HTTP API only."}
+        text: {type: string}
+        restarts: {type: boolean, description: Whether the text orders a restart.}
+        restores: {type: boolean, description: Whether it supplies what the service lacks.}
+        actions: {type: array, items: {$ref: "#/components/schemas/Action"}, description: "What the text asks for, in order."}
+        then: {type: array, items: {$ref: "#/components/schemas/Action"}, description: What the rest of the procedure asks for.}
+    Action:
+      type: object
+      properties:
+        kind: {enum: [start, restart, stop, inspect, repair, run, escalate, wait, other]}
+        members: {type: array, items: {type: string}}
+        count: {type: integer, description: How many of the members are enough.}
+        aspects: {type: array, items: {type: string}, description: "What to inspect or repair, such as `disk` or `dcs`."}
+        command: {type: [string, "null"], description: "What to run, such as `unseal`."}
+        loses_writes: {type: boolean, description: Whether it can lose acknowledged writes.}
+        refused: {type: boolean, description: Whether restart advice refuses this restart now.}
     Health:
       type: object
       required: [schema_version, status, generated_at, causes, details, components]

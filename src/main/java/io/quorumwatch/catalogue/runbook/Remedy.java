@@ -1,6 +1,7 @@
 package io.quorumwatch.catalogue.runbook;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One alternative of a next step. A destructive step cannot be declared without a precondition and a backup.
@@ -10,6 +11,8 @@ import java.util.List;
  * @param template the text; for a destructive step it starts with the backup
  * @param check the start of the text that only says what to check, which is all that a guess gets; empty if it has none
  * @param brief the first safe action, which a message shows instead of the text; empty if none is declared
+ * @param actions what the part that a message shows asks for
+ * @param then what the rest of the text asks for
  */
 public record Remedy(
         List<String> requires,
@@ -18,7 +21,9 @@ public record Remedy(
         boolean destructive,
         Restarts restarts,
         String check,
-        String brief) {
+        String brief,
+        List<ActionSpec> actions,
+        List<ActionSpec> then) {
 
     /** Precondition: a majority of the voters, not counting this member, is healthy and holds the data. */
     public static final String HEALTHY_MAJORITY = "healthy-majority";
@@ -35,7 +40,7 @@ public record Remedy(
             boolean destructive,
             Restarts restarts,
             String check) {
-        this(requires, unless, template, destructive, restarts, check, "");
+        this(requires, unless, template, destructive, restarts, check, "", List.of(), List.of());
     }
 
     public Remedy(List<String> requires, List<String> unless, String template, boolean destructive, Restarts restarts) {
@@ -48,19 +53,39 @@ public record Remedy(
 
     /** This alternative without the part that changes or rules out anything. */
     public Remedy onlyCheck() {
-        return new Remedy(requires, unless, check, false, Restarts.NONE, check, brief);
-    }
-
-    Remedy withBrief(String text) {
-        return new Remedy(requires, unless, template, destructive, restarts, check, text);
+        return new Remedy(
+                requires,
+                unless,
+                check,
+                false,
+                Restarts.NONE,
+                check,
+                brief,
+                actions,
+                then.stream().filter(ActionSpec::inspects).toList());
     }
 
     /** The part that a message shows: the brief, the check before a restart, or else all of it. A text is never cut. */
     public Remedy firstStep() {
-        if (!brief.isEmpty()) {
-            return new Remedy(requires, unless, brief, false, Restarts.NONE.forStep(brief));
+        if (brief.isEmpty() && (check.isEmpty() || restarts == Restarts.NONE)) {
+            return this;
         }
-        return check.isEmpty() || restarts == Restarts.NONE ? this : onlyCheck();
+        String text = brief.isEmpty() ? check : brief;
+        return new Remedy(
+                requires,
+                unless,
+                text,
+                false,
+                Restarts.declaredBy(actions, Restarts.NONE.forStep(text)),
+                "",
+                "",
+                actions,
+                List.of());
+    }
+
+    /** All that the text asks for, in order. */
+    public List<ActionSpec> allActions() {
+        return Stream.concat(actions.stream(), then.stream()).toList();
     }
 
     public boolean isConditional() {

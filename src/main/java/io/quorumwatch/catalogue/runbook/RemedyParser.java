@@ -29,30 +29,55 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
         if (!node.isMap()) {
             return plain(StepTemplate.read(node, catalogue.declaredLimits()));
         }
-        Remedy remedy = procedure(node);
-        if (!node.has("brief")) {
-            return remedy;
+        return withFirstStep(procedure(node), node);
+    }
+
+    /** Adds the brief and the actions that an alternative or a rule declares. Actions declare its restarts too. */
+    Remedy withFirstStep(Remedy remedy, ProfileNode node) {
+        List<ActionSpec> actions = ActionSpec.parseAll(node.get("action"));
+        List<ActionSpec> then = ActionSpec.parseAll(node.get("then"));
+        if (!remedy.check().isEmpty() && !actions.stream().allMatch(ActionSpec::inspects)) {
+            throw node.get("action").invalid("a check that does more than inspect", "that action under then");
         }
+        Restarts implied = remedy.restarts() == Restarts.UNDECLARED && !actions.isEmpty()
+                ? Restarts.NONE.forStep(remedy.template())
+                : remedy.restarts();
+        Restarts restarts = Restarts.declaredBy(actions, Restarts.declaredBy(then, implied));
+        return new Remedy(
+                remedy.requires(),
+                remedy.unless(),
+                remedy.template(),
+                remedy.destructive(),
+                restarts,
+                remedy.check(),
+                node.has("brief") ? brief(node, remedy, restarts) : "",
+                actions,
+                then);
+    }
+
+    private String brief(ProfileNode node, Remedy remedy, Restarts declared) {
+
         String brief = text(node.get("brief"));
         boolean restarts = brief.contains("{restart}");
         if (!remedy.check().isEmpty() && (restarts || brief.contains("{start}"))) {
             throw node.get("brief")
                     .invalid("a brief of a check that starts or restarts a member", "only what to check");
         }
-        if (restarts && (remedy.destructive() || remedy.restarts() != Restarts.MEMBER)) {
+        if (restarts && (remedy.destructive() || declared != Restarts.MEMBER)) {
             throw node.get("brief")
                     .invalid(
                             "a restart that may not be safe as a first action",
                             "{restart} only in the brief of a step with restarts: member that is not destructive");
         }
-        return remedy.withBrief(brief);
+        return brief;
     }
 
     private Remedy procedure(ProfileNode node) {
         List<String> requires = preconditions(node.get("if"));
         List<String> unless = preconditions(node.get("unless"));
         if (!node.has("destructive") && !node.has("backup")) {
-            node.allowOnly("if", "unless", "brief", "check", "step", "backup", "destructive", Restarts.KEY);
+            node.allowOnly(
+                    "if", "unless", "brief", "check", "step", "backup", "destructive", "action", "then", Restarts.KEY);
             String check = check(node);
             if (!check.isEmpty() && !node.has("step")) {
                 return new Remedy(requires, unless, check, false, Restarts.NONE, check);
@@ -61,7 +86,7 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
             return new Remedy(
                     requires, unless, step, false, Restarts.declaredBy(node, fileDefault.forStep(step)), check);
         }
-        node.allowOnly("if", "unless", "brief", "intro", "backup", "destructive", Restarts.KEY);
+        node.allowOnly("if", "unless", "brief", "intro", "backup", "destructive", "action", "then", Restarts.KEY);
         if (requires.stream().allMatch(precondition -> precondition.startsWith("role="))) {
             throw node.invalid(
                     "destructive step without an observed precondition",

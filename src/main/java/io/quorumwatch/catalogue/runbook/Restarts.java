@@ -1,9 +1,10 @@
 package io.quorumwatch.catalogue.runbook;
 
 import io.quorumwatch.catalogue.ProfileNode;
+import java.util.List;
 import java.util.Map;
 
-/** Whom a step tells the operator to restart or stop, as its {@code restarts} key declares. */
+/** Whom a step tells the operator to restart or stop, as its actions or its {@code restarts} key declare. */
 public enum Restarts {
     NONE,
     /** The step's {@code {member}}. */
@@ -22,6 +23,15 @@ public enum Restarts {
         return node.isMap() && node.has(KEY)
                 ? node.get(KEY).oneOf(Map.of("none", NONE, "member", MEMBER, "any", ANY, "named", NAMED))
                 : otherwise;
+    }
+
+    /** What these actions declare, if one of them is a restart. */
+    static Restarts declaredBy(List<ActionSpec> actions, Restarts otherwise) {
+        return actions.stream()
+                .filter(spec -> spec.action().restarts())
+                .findFirst()
+                .map(spec -> spec.groups().equals(List.of(ActionSpec.Group.MEMBER)) ? MEMBER : ANY)
+                .orElse(otherwise);
     }
 
     /** Applies this default of a file to one of its steps. The placeholder {@code {restart}} is a declaration too. */

@@ -112,7 +112,7 @@ public final class Runbook {
         return remedies;
     }
 
-    /** Whether the text could have been rendered from a destructive remedy, also by a release that worded it differently. */
+    /** Whether an earlier release, whose steps declare nothing, could have rendered the text from a destructive remedy. */
     public boolean mayBeDestructive(String text) {
         return BACKUP.matcher(text).find()
                 || destructiveLiterals.stream()

@@ -35,8 +35,14 @@ final class RunbookParser {
     private final List<String> order = new ArrayList<>();
     private final Map<String, List<Remedy>> remedies = new HashMap<>();
 
-    /** The parser of the file that gave each rule its remedy. */
-    private final Map<String, RemedyParser> ruleParsers = new HashMap<>();
+    /** Where each rule got its remedy. */
+    private final Map<String, RuleSource> ruleSources = new HashMap<>();
+
+    private record RuleSource(RemedyParser parser, ProfileNode node) {
+        Remedy remedy(String text) {
+            return parser.withFirstStep(parser.plain(text), node);
+        }
+    }
 
     private RunbookParser(Catalogue catalogue) {
         this.catalogue = catalogue;
@@ -58,7 +64,7 @@ final class RunbookParser {
             for (String section : List.of("conditions", "rules")) {
                 file.get(section).entries().forEach((key, node) -> {
                     if (node.isMap() && node.has("remedy")) {
-                        ruleParsers.put(key, parser);
+                        ruleSources.put(key, new RuleSource(parser, node));
                     }
                 });
             }
@@ -175,8 +181,13 @@ final class RunbookParser {
         if (remedy != null && (!remedies.containsKey(key) || rule.spec() instanceof Condition)) {
             // The step of a registered watcher is shown as written, without advice on restarts that it may not ask for.
             Restarts restarts = rule.spec().isRegistered() ? Restarts.NONE : Restarts.UNDECLARED;
-            RemedyParser parser = ruleParsers.getOrDefault(key, new RemedyParser(catalogue, restarts));
-            remedies.put(key, List.of(parser.plain(remedy.strip())));
+            RuleSource source = ruleSources.get(key);
+            remedies.put(
+                    key,
+                    List.of(
+                            source == null
+                                    ? new RemedyParser(catalogue, restarts).plain(remedy.strip())
+                                    : source.remedy(remedy.strip())));
         }
         if (!rule.explains().isEmpty()) {
             CauseSpec base = causes.getOrDefault(key, CauseSpec.named(key, rule.summary()));

@@ -128,35 +128,10 @@ final class RestartCheck {
                         Reason.RECOMMENDED, List.of(), text.recommended(recommendation.causes(), allowed.isEmpty()))));
     }
 
-    /** Why the restart is refused and what to do first, in words that rarely change; null if it is safe. */
-    @Nullable
-    String obstacle() {
+    /** Empty if the restart is safe. */
+    Optional<RestartObstacle> obstacle() {
         RestartAdvice advice = advise(Instant.MIN);
-        if (advice.safe()) {
-            return null;
-        }
-        return switch (advice.reason()) {
-            case PROFILE_CONSTRAINT,
-                    CERTIFICATE_EXPIRED,
-                    AMBIGUOUS_ADDRESS,
-                    MEMBERSHIP_UNKNOWN,
-                    NO_SUCCESSOR,
-                    NEEDED_TO_COMMIT,
-                    SETTING_UNKNOWN -> advice.explanation() + " Deal with that first.";
-            case LAST_SERVING -> "No other member is known to serve. Restore one first, or plan for an interruption.";
-            case MAY_BE_RUNNING ->
-                "The cluster may still count on it. First check its process; if it is stopped, starting it is safe.";
-            default -> {
-                if (!quorum.unreliable().isEmpty() && quorum.mayVote(target)) {
-                    yield "Other voters are not serving reliably, so the majority may depend on it. Restore them first, unless a"
-                            + " majority has already stopped.";
-                }
-                yield quorum.remaining() < quorum.majority() && quorum.mayVote(target)
-                        ? "No connected majority is known to remain without it. Plan for an interruption first."
-                        : "The cluster has not settled. First wait a minute and resolve any other cause; if it is still refused, plan for"
-                                + " an interruption.";
-            }
-        };
+        return advice.safe() ? Optional.empty() : Optional.of(RestartObstacle.of(advice, target, quorum, state));
     }
 
     private Optional<RestartAdvice> checkAddress() {

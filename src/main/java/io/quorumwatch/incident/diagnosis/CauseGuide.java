@@ -5,6 +5,7 @@ import io.quorumwatch.catalogue.Texts;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Remedy;
+import io.quorumwatch.catalogue.runbook.Restarts;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.config.ClusterConfig;
@@ -75,8 +76,15 @@ public final class CauseGuide {
         String step = example(plan).render(key, alternatives.get(0).template());
         boolean needsWarning = !key.endsWith(Runbook.FIRST)
                 && remedies.containsKey(Runbook.RESTART_WARNING)
-                && step.toLowerCase(Locale.ROOT).contains("restart");
+                && mayRestart(alternatives.get(0));
         return needsWarning ? null : step;
+    }
+
+    /** Only the text can tell for a user's remedy that declares nothing. */
+    private static boolean mayRestart(Remedy remedy) {
+        return remedy.restarts() == Restarts.UNDECLARED
+                ? remedy.template().toLowerCase(Locale.ROOT).contains("restart")
+                : remedy.restarts() != Restarts.NONE;
     }
 
     /** A plan with the default thresholds, for a cluster of one member with this name. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
@@ -15,6 +16,8 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.MissingEdges;
+import io.quorumwatch.health.restart.RestartGate;
+import io.quorumwatch.health.restart.RestartObstacle;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
@@ -22,12 +25,9 @@ import io.quorumwatch.incident.diagnosis.Review.Entry;
 import io.quorumwatch.incident.diagnosis.Review.Role;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,20 +46,22 @@ final class CauseReport {
     private final Instant now;
     private final StepRenderer renderer;
     private final FirstSteps firstSteps;
-    private final Map<String, List<List<String>>> restarts = new HashMap<>();
+    private final RestartGate gate;
+    private final List<List<String>> restartChoices = new ArrayList<>();
 
     /** Entries with the same key are reported as one cause with several subjects. */
     private record GroupKey(String cause, Likelihood likelihood, boolean proven, Phase phase, boolean voter) {}
 
-    private record Procedure(String text, @Nullable FirstStep first) {}
+    private record Procedure(Instruction whole, Instruction first, boolean restores) {}
 
     private record NextStep(String text, @Nullable FirstStep first, boolean disruptive, List<String> restarts) {}
 
-    CauseReport(CaseFile file, Instant now) {
+    CauseReport(CaseFile file, RestartGate gate, Instant now) {
+        this.gate = gate;
         this.file = file;
         this.now = now;
         renderer = new StepRenderer(file, now);
-        firstSteps = new FirstSteps(file, now);
+        firstSteps = new FirstSteps(file, gate, now);
     }
 
     List<RankedCause> open(List<Entry> entries, List<Verdict> firing) {
@@ -69,16 +71,32 @@ final class CauseReport {
     private NextStep nextStep(List<Entry> group, List<Entry> all, List<Verdict> firing) {
         Candidate first = group.get(0).cause();
         Procedure procedure = first.phase() == Phase.ENDED ? afterRecovery(group, all, firing) : stepsWithNotes(group);
-        List<List<String>> recommended = renderer.takeRestarts();
-        List<String> declared = renderer.takeDeclaredRestarts();
-        boolean disruptive = renderer.takeDestructive()
+        Instruction whole = procedure.whole();
+        restartChoices.addAll(whole.restartChoices());
+        boolean disruptive = whole.destructive()
                 || group.stream().anyMatch(this::fences)
-                || recommended.stream()
+                || whole.restartChoices().stream()
                         .flatMap(List::stream)
                         .anyMatch(member -> file.state().serving(member, now).serves());
-        String next = (recommended.isEmpty() ? "" : restartWarning(first)) + procedure.text();
-        restarts.computeIfAbsent(next, key -> new ArrayList<>()).addAll(recommended);
-        return new NextStep(next, procedure.first(), disruptive, declared);
+        String warning = renderer.restartWarning(whole, first.step()).text();
+        // One caveat is enough: the operator must check each member anyway.
+        String caveat = gate.firstObstacle(whole.restartChoices())
+                .map(RestartObstacle::caveat)
+                .orElse("");
+        return new NextStep(
+                String.join(" ", warning, whole.text(), caveat).strip(),
+                firstStep(procedure),
+                disruptive,
+                whole.restarts());
+    }
+
+    private FirstStep firstStep(Procedure procedure) {
+        Instruction first = procedure.first();
+        List<Action> rest = procedure.whole().actions().stream()
+                .filter(action -> !first.actions().contains(action))
+                .map(gate::mark)
+                .toList();
+        return new FirstStep(first.text(), !first.restarts().isEmpty(), procedure.restores(), first.actions(), rest);
     }
 
     /** Whether the whole step applies, and not only its checks: it follows from a present proof, or from an observation. */
@@ -104,39 +122,36 @@ final class CauseReport {
     private Procedure stepsWithNotes(List<Entry> group) {
         List<Candidate> causes = group.stream()
                 .map(Entry::cause)
-                .sorted(Comparator.comparing(cause -> !QuorumFacts.restoresService(cause.step())))
+                .sorted(Comparator.comparing((Candidate cause) -> !QuorumFacts.restoresService(cause.step()))
+                        .thenComparing(this::isRefused))
                 .toList();
-        Set<String> texts = new LinkedHashSet<>(List.of(steps(causes)));
+        List<Instruction> parts = new ArrayList<>(List.of(steps(causes)));
         List<Verdict> noted = new ArrayList<>();
         for (Entry entry : group) {
             if (entry.cause().phase() != Phase.AWAITING_SERVICE) {
                 entry.leads().stream().filter(verdict -> !verdict.recovering()).forEach(noted::add);
                 for (Verdict verdict : entry.leads()) {
-                    Step note = Step.about(verdict.condition() + Runbook.NOTE, verdict);
-                    texts.add(entry.cause().isProven() ? renderer.optional(note) : renderer.optionalIfHarmless(note));
+                    Instruction note = renderer.optional(Step.about(verdict.condition() + Runbook.NOTE, verdict));
+                    if (entry.cause().isProven()
+                            || (!note.destructive() && note.restarts().isEmpty())) {
+                        parts.add(note);
+                    }
                 }
             }
         }
-        texts.remove("");
+
         Remedy first = remedy(causes.get(0));
         List<Step> alike = causes.stream()
                 .filter(cause -> remedy(cause).equals(first))
                 .map(Candidate::step)
                 .toList();
-        return new Procedure(join(texts), firstSteps.of(first, alike, noted));
+        return new Procedure(
+                Instruction.join(parts), firstSteps.of(first, alike, noted), QuorumFacts.restoresService(alike.get(0)));
     }
 
-    private String restartWarning(Candidate candidate) {
-        String warning = renderer.optional(
-                new Step(Runbook.RESTART_WARNING, candidate.step().member(), Map.of()));
-        // The warning itself recommends nothing.
-        List<List<String>> unused = renderer.takeRestarts();
-        return warning.isEmpty() ? "" : warning + " ";
-    }
-
-    /** The restarts that each next step of {@link #open} recommends. */
-    Map<String, List<List<String>>> restarts() {
-        return restarts;
+    private boolean isRefused(Candidate cause) {
+        String member = cause.step().member();
+        return member != null && remedy(cause).restarts() == Restarts.MEMBER && gate.refuses(member);
     }
 
     List<RankedCause> resolved(List<TrackedCause> causes) {
@@ -146,7 +161,9 @@ final class CauseReport {
                                 each, each.best().in(Phase.ENDED, each.best().step()), Role.PAST_FAULT, List.of()))
                         .toList(),
                 group -> new NextStep(
-                        ("The incident is resolved. " + followUp(group.get(0).cause())).strip(),
+                        ("The incident is resolved. "
+                                        + followUp(group.get(0).cause()).text())
+                                .strip(),
                         null,
                         false,
                         List.of()));
@@ -154,11 +171,18 @@ final class CauseReport {
 
     /** Causes from the journal. A step that may be destructive is withheld, because its precondition has not been observed again. */
     List<RankedCause> restored(List<RankedCause> causes) {
-        if (causes.stream().noneMatch(cause -> cause.disruptive() || renderer.mayBeDestructive(cause.next()))) {
+        if (causes.stream()
+                .noneMatch(cause -> cause.disruptive()
+                        || (cause.firstStep() == null && file.runbook().mayBeDestructive(cause.next())))) {
             return causes;
         }
-        String step = renderer.render(Step.of("unknown.restored"));
+        String step = renderer.render(Step.of("unknown.restored")).text();
         return causes.stream().map(cause -> cause.withHarmlessStep(step)).toList();
+    }
+
+    /** The restarts in all steps of this report, each as the members to choose from. */
+    List<List<String>> restartChoices() {
+        return restartChoices;
     }
 
     /** The templates of all steps in this report. */
@@ -231,30 +255,14 @@ final class CauseReport {
     }
 
     /** Each remedy once, for its first subject. A destructive step is never extended to other members. */
-    private String steps(List<Candidate> group) {
-        Map<Remedy, List<Candidate>> byRemedy =
-                group.stream().collect(Collectors.groupingBy(this::remedy, LinkedHashMap::new, Collectors.toList()));
-        List<String> steps = new ArrayList<>();
-        byRemedy.forEach((remedy, alike) -> {
-            String first = renderer.render(remedy, alike.get(0).step());
-            List<String> others = alike.stream()
-                    .skip(1)
-                    .filter(other -> !remedy.destructive()
-                            && !renderer.render(remedy, other.step()).equals(first))
-                    .flatMap(CauseReport::subjects)
-                    .toList();
-            steps.add(
-                    others.isEmpty()
-                            ? first
-                            : first + (first.endsWith(".") ? "" : ".") + " The same applies to " + Fact.list(others)
-                                    + ".");
-        });
-        return join(steps);
-    }
-
-    /** What follows a numbered list starts on a line of its own. */
-    private static String join(Collection<String> texts) {
-        return String.join(texts.stream().anyMatch(text -> text.contains("\n")) ? "\n" : " ", texts);
+    private Instruction steps(List<Candidate> group) {
+        Map<Remedy, List<Step>> byRemedy = group.stream()
+                .collect(Collectors.groupingBy(
+                        this::remedy, LinkedHashMap::new, Collectors.mapping(Candidate::step, Collectors.toList())));
+        List<Instruction> parts = new ArrayList<>();
+        byRemedy.forEach((remedy, steps) -> parts.add(
+                remedy.destructive() ? renderer.render(remedy, steps.get(0)) : renderer.renderForAll(remedy, steps)));
+        return Instruction.join(parts);
     }
 
     private Remedy remedy(Candidate cause) {
@@ -268,11 +276,14 @@ final class CauseReport {
         boolean down = file.state().service(now).fails();
         String progress = down ? "" : "This fault ended at " + Fact.time(ended) + ". ";
         Step watch = Step.of(down ? "unknown.cluster-waiting" : "unknown.recovering");
-        FirstStep watching = firstSteps.of(renderer.select(watch), List.of(watch), List.of());
+        Instruction watching = firstSteps.of(renderer.select(watch), List.of(watch), List.of());
         for (Entry other : all) {
             if (other.role() == Role.FAULT && other.cause().isProven()) {
                 return new Procedure(
-                        progress + "Still active: " + other.cause().id().cause() + ".", watching);
+                        Instruction.of(
+                                progress + "Still active: " + other.cause().id().cause() + "."),
+                        watching,
+                        false);
             }
         }
         List<Verdict> remaining = firing.stream()
@@ -285,17 +296,20 @@ final class CauseReport {
             boolean allowed =
                     group.get(0).cause().isProven() || (remedy.restarts() == Restarts.NONE && !remedy.destructive());
             Remedy chosen = allowed ? remedy : renderer.selectCheck(step);
+            Instruction whole = renderer.render(chosen, step);
             String text = progress + "Still firing: "
                     + Fact.list(remaining.stream()
                             .map(Verdict::condition)
                             .distinct()
                             .toList()) + ". "
-                    + renderer.render(chosen, step);
-            return new Procedure(text, firstSteps.of(chosen, List.of(step), List.of()));
+                    + whole.text();
+            return new Procedure(whole.withText(text), firstSteps.of(chosen, List.of(step), List.of()), false);
         }
-        String text =
-                progress + renderer.render(watch) + " " + followUp(group.get(0).cause());
-        return new Procedure(text.strip(), watching);
+        Instruction whole = Instruction.join(List.of(
+                Instruction.of(progress.strip()),
+                renderer.render(watch),
+                followUp(group.get(0).cause())));
+        return new Procedure(whole, watching, false);
     }
 
     /** A critical symptom needs a review even after it has ended, unless it is the very fault that was repaired. */
@@ -319,12 +333,12 @@ final class CauseReport {
         return Objects.requireNonNullElse(entry.tracked().endedAt(), now);
     }
 
-    private String followUp(Candidate cause) {
+    private Instruction followUp(Candidate cause) {
         String member = cause.step().member();
         boolean guessed = cause.basis() == Basis.INFERENCE || cause.basis() == Basis.POSSIBILITY;
         // Without its member, the step would name the leader instead.
         if (guessed || (member != null && !file.plan().knows(member))) {
-            return "";
+            return Instruction.NONE;
         }
         return renderer.optional(new Step(
                 cause.id().cause() + Runbook.RECOVERED, member, cause.step().details()));

@@ -8,6 +8,8 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.health.restart.DcsHealth;
+import io.quorumwatch.health.restart.RestartGate;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +57,6 @@ public final class CauseTracker {
     private boolean confirming;
     private Set<String> advice = Set.of();
     private boolean adviceChanged;
-    private Map<String, List<List<String>>> restarts = Map.of();
 
     public CauseTracker(CaseFile file, ErrorBarrier barrier) {
         this.file = file;
@@ -79,7 +81,7 @@ public final class CauseTracker {
             }
         }
         published = tracked.values().stream().map(TrackedCause::current).toList();
-        CauseReport report = new CauseReport(file, now);
+        CauseReport report = new CauseReport(file, RestartGate.open(), now);
         List<RankedCause> causes = report.restored(incident.causes());
         advice = report.templates();
         return causes;
@@ -91,8 +93,8 @@ public final class CauseTracker {
      * @param active the firing conditions, which may include {@code cluster-not-ready}
      * @param notReady why each component of the cluster is not ready, by name
      */
-    public List<RankedCause> causes(List<Verdict> active, Map<String, String> notReady, Instant now) {
-        CauseReport report = new CauseReport(file, now);
+    public List<RankedCause> causes(List<Verdict> active, Map<String, String> notReady, DcsHealth dcs, Instant now) {
+        CauseReport report = new CauseReport(file, RestartGate.open(), now);
         if (restored != null && now.isBefore(restoredUntil)) {
             return report.restored(restored.causes());
         }
@@ -107,11 +109,19 @@ public final class CauseTracker {
         List<Entry> entries = new Review(file, competing, now).entries();
         remember(entries, now);
 
-        List<RankedCause> causes = report.open(entries.isEmpty() ? List.of(nothingKnown(now)) : entries, firing);
-        adviceChanged = !advice.isEmpty() && !advice.equals(report.templates());
-        advice = report.templates();
-        restarts = report.restarts();
-        return causes;
+        List<Entry> shown = entries.isEmpty() ? List.of(nothingKnown(now)) : entries;
+        // Restart advice reads which restarts the causes need, and the final steps then read its decision.
+        List<RankedCause> causes = report.open(shown, firing);
+        Set<String> chosen = new HashSet<>(report.templates());
+        RestartGate gate = RestartGate.of(file.state(), file.verdicts()::all, causes, dcs, now);
+        List<String> refused = report.restartChoices().stream()
+                .filter(gate::refusesAll)
+                .flatMap(List::stream)
+                .toList();
+        chosen.addAll(refused);
+        adviceChanged = !advice.isEmpty() && !advice.equals(chosen);
+        advice = chosen;
+        return refused.isEmpty() ? causes : new CauseReport(file, gate, now).open(shown, firing);
     }
 
     /** Applies the present evidence, and returns the causes that compete for the conditions. */
@@ -338,7 +348,7 @@ public final class CauseTracker {
                 : ordered;
         TrackedCause unknown =
                 tracked.getOrDefault(CauseId.UNKNOWN, nothingKnown(now).tracked());
-        return new CauseReport(file, now).resolved(causes.isEmpty() ? List.of(unknown) : causes);
+        return new CauseReport(file, RestartGate.open(), now).resolved(causes.isEmpty() ? List.of(unknown) : causes);
     }
 
     /** Whether it was over before a worse fault of its kind began, with whose members it would be reported. */
@@ -356,12 +366,7 @@ public final class CauseTracker {
         return confirming;
     }
 
-    /** The restarts that a cause recommends, each as the members to choose from. A restored step already has its caveat. */
-    public List<List<String>> restarts(RankedCause cause) {
-        return restarts.getOrDefault(cause.next(), List.of());
-    }
-
-    /** Whether the last review chose other remedies than the one before. Changing values within a step do not count. */
+    /** Whether the last review had other remedies or refusals than the one before. Changing values within a step do not count. */
     public boolean adviceChanged() {
         return adviceChanged;
     }

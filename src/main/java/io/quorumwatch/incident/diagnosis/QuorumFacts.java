@@ -17,6 +17,9 @@ import java.util.Objects;
 /** What it takes to restore the quorum or the service that stopped members have cost. */
 final class QuorumFacts {
 
+    static final String MEMBERS = "needed_members";
+    static final String COUNT = "needed_count";
+
     private static final String WITH_HOSTS = "needed_with_hosts";
 
     private QuorumFacts() {}
@@ -31,8 +34,7 @@ final class QuorumFacts {
         if (file.plan().serviceNeeds().everyMember()) {
             List<String> all = stopped(new Providers(file.state(), now).awaited());
             return all.size() > 1 && all.contains(step.member())
-                    ? step.with("all_needed", choice(all.size(), all))
-                            .with(WITH_HOSTS, choice(all.size(), withHosts(all, file)))
+                    ? needing(step, "all_needed", all.size(), all, file)
                     : step;
         }
         Picture picture = file.state().picture(now);
@@ -46,9 +48,15 @@ final class QuorumFacts {
         boolean lost = !voters.haveMajorityWithout(Presence::hasEnded) || file.stands(Condition.QUORUM_LOST);
         int needed = voters.shortfallWithout(voter -> !voter.runs() && voter.since() != null);
         return lost && needed > 0 && needed <= stopped.size() && stopped.contains(step.member())
-                ? step.with("needed", choice(needed, stopped))
-                        .with(WITH_HOSTS, choice(needed, withHosts(stopped, file)))
+                ? needing(step, "needed", needed, stopped, file)
                 : step;
+    }
+
+    private static Step needing(Step step, String detail, int count, List<String> stopped, CaseFile file) {
+        return step.with(detail, choice(count, stopped))
+                .with(WITH_HOSTS, choice(count, withHosts(stopped, file)))
+                .with(MEMBERS, stopped)
+                .with(COUNT, count);
     }
 
     private static List<String> withHosts(List<String> names, CaseFile file) {

@@ -93,7 +93,7 @@ final class StartDiagnosis implements Diagnosis {
                                         () -> "there is at most one " + file.term("leader") + " now")),
                         List.of(works),
                         () -> leaders.size() > 1
-                                ? Step.of("split-at-start.rivals").with("leader", weaker(file))
+                                ? restartWeaker(file)
                                 : Step.of(isStuck(file, split, now) ? "split-at-start.stuck" : Cause.SPLIT_AT_START),
                         new Hypothesis.Reach(
                                 file.beginning().firstThereAt(),
@@ -111,13 +111,15 @@ final class StartDiagnosis implements Diagnosis {
     }
 
     /** Which of those that lead is to give way, as far as the figures tell. */
-    private static String weaker(CaseFile file) {
+    private static Step restartWeaker(CaseFile file) {
         List<MemberCase> leaders = file.committee().stream()
                 .filter(member -> file.leaders().contains(member.name()))
                 .toList();
         MemberCase lonelier = least(leaders, member -> member.links().count());
         if (lonelier != null) {
-            return lonelier.name() + ", the " + file.term("leader") + " with fewer " + file.term("links");
+            return restart(
+                    List.of(lonelier.name()),
+                    lonelier.name() + ", the " + file.term("leader") + " with fewer " + file.term("links"));
         }
         // Who has committed nothing since it began has no such figure.
         MemberCase behind = least(leaders, member -> {
@@ -125,8 +127,12 @@ final class StartDiagnosis implements Diagnosis {
             return Double.isNaN(index) ? 0 : index;
         });
         return behind != null
-                ? behind.name() + ", the leader that has committed less"
-                : "one of the leaders " + Fact.list(file.leaders());
+                ? restart(List.of(behind.name()), behind.name() + ", the leader that has committed less")
+                : restart(file.leaders(), "one of the leaders " + Fact.list(file.leaders()));
+    }
+
+    private static Step restart(List<String> rivals, String description) {
+        return Step.of("split-at-start.rivals").with("rival", rivals).with("leader", description);
     }
 
     /** The only one that has the least; null when several do, or somebody's figure is not known. */

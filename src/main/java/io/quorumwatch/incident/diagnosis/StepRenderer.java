@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Restarts;
 import io.quorumwatch.catalogue.runbook.Runbook;
@@ -10,16 +11,13 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Selects the alternative of a remedy whose preconditions hold now, and fills in its placeholders. */
@@ -28,9 +26,6 @@ final class StepRenderer {
     private final CaseFile file;
     private final Preconditions preconditions;
     private final Set<String> templates = new HashSet<>();
-    private final List<List<String>> restarts = new ArrayList<>();
-    private final Set<String> declaredRestarts = new TreeSet<>();
-    private boolean destructive;
 
     StepRenderer(CaseFile file, Instant now) {
         this.file = file;
@@ -51,63 +46,60 @@ final class StepRenderer {
                 .orElseGet(() -> general(step));
     }
 
-    String render(Step step) {
+    Instruction render(Step step) {
         return render(select(step), step);
     }
 
-    /** The text of a note or warning; empty if the runbook has none that applies. */
-    String optional(Step step) {
-        return find(step.remedy(), step).map(remedy -> render(remedy, step)).orElse("");
-    }
-
-    /** Like {@link #optional}, but also empty if the text declares a restart or can lose data. */
-    String optionalIfHarmless(Step step) {
-        return find(step.remedy(), step)
-                .filter(remedy -> !remedy.destructive()
-                        && (remedy.restarts() == Restarts.NONE || remedy.restarts() == Restarts.UNDECLARED))
-                .map(remedy -> render(remedy, step))
-                .orElse("");
+    /** A note or warning; empty if the runbook has none that applies. */
+    Instruction optional(Step step) {
+        return find(step.remedy(), step).map(remedy -> render(remedy, step)).orElse(Instruction.NONE);
     }
 
     /** The brief of a note; empty if it declares none, or one with a restart. */
-    String briefOfNote(Step step) {
+    Instruction briefOfNote(Step step) {
         return find(step.remedy(), step)
                 .filter(remedy -> !remedy.brief().isEmpty())
                 .map(Remedy::firstStep)
                 .filter(brief -> brief.restarts() == Restarts.NONE)
                 .map(brief -> render(brief, step))
-                .orElse("");
+                .orElse(Instruction.NONE);
+    }
+
+    /** What precedes an instruction that may restart the step's member. The warning itself asks for nothing. */
+    Instruction restartWarning(Instruction instruction, Step step) {
+        return instruction.restartChoices().isEmpty()
+                ? Instruction.NONE
+                : Instruction.of(optional(new Step(Runbook.RESTART_WARNING, step.member(), Map.of()))
+                        .text());
+    }
+
+    /** The remedy for the first step, and the members of the others to which it applies too. */
+    Instruction renderForAll(Remedy remedy, List<Step> steps) {
+        List<Instruction> parts =
+                steps.stream().map(step -> render(remedy, step)).toList();
+        String text = parts.get(0).text();
+        List<String> others = IntStream.range(1, steps.size())
+                .filter(index -> !parts.get(index).text().equals(text))
+                .mapToObj(steps::get)
+                .flatMap(StepRenderer::subject)
+                .filter(name -> !name.equals(steps.get(0).member()))
+                .distinct()
+                .toList();
+        return Instruction.join(parts)
+                .withText(
+                        others.isEmpty()
+                                ? text
+                                : text + (text.endsWith(".") ? "" : ".") + " The same applies to " + Prose.list(others)
+                                        + ".");
+    }
+
+    private static Stream<String> subject(Step step) {
+        return Stream.ofNullable(step.details().get("link") instanceof String link ? link : step.member());
     }
 
     /** The templates rendered so far. */
     Set<String> templates() {
         return templates;
-    }
-
-    /** Returns and forgets the restarts that the steps rendered so far recommend, each as the members to choose from. */
-    List<List<String>> takeRestarts() {
-        List<List<String>> taken = List.copyOf(restarts);
-        restarts.clear();
-        return taken;
-    }
-
-    /** Returns and forgets the members among {@link #takeRestarts} whose restart is declared, and not merely possible. */
-    List<String> takeDeclaredRestarts() {
-        List<String> taken = List.copyOf(declaredRestarts);
-        declaredRestarts.clear();
-        return taken;
-    }
-
-    /** Returns and forgets whether a step rendered so far can lose data. */
-    boolean takeDestructive() {
-        boolean taken = destructive;
-        destructive = false;
-        return taken;
-    }
-
-    /** Whether the text could have been rendered from a destructive remedy. */
-    boolean mayBeDestructive(String text) {
-        return file.runbook().mayBeDestructive(text);
     }
 
     private Optional<Remedy> find(String key, Step step) {
@@ -127,9 +119,9 @@ final class StepRenderer {
         return find(Cause.UNKNOWN, step).orElseThrow();
     }
 
-    String render(Remedy remedy, Step step) {
+    Instruction render(Remedy remedy, Step step) {
         templates.add(remedy.template());
-        destructive |= remedy.destructive();
+
         List<String> leaders = file.leaders();
         String leader = leaders.size() == 1 ? leaders.get(0) : null;
         MemberConfig member = Stream.of(
@@ -156,28 +148,6 @@ final class StepRenderer {
                     .ifPresent(id -> details.put("identity", id));
         }
         String text = new StepTemplate(file.plan(), member, leader, details).render(step.remedy(), remedy.template());
-        List<List<String>> recommended = restarts(remedy, member.name(), text);
-        restarts.addAll(recommended);
-        if (remedy.restarts() != Restarts.UNDECLARED && !step.remedy().equals(Runbook.RESTART_WARNING)) {
-            recommended.forEach(declaredRestarts::addAll);
-        }
-        return text;
-    }
-
-    private List<List<String>> restarts(Remedy remedy, String member, String text) {
-        Stream<String> names = file.members().stream().map(MemberCase::name);
-        Predicate<String> named =
-                name -> text.contains(name) && text.matches("(?s).*(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-]).*");
-        var voters = file.state().membership().voters();
-        return switch (remedy.restarts()) {
-            case NONE -> List.of();
-            case MEMBER -> List.of(List.of(member));
-            case ANY -> List.of(names.filter(voters::contains).toList());
-            case NAMED -> names.filter(named).map(List::of).toList();
-            case UNDECLARED ->
-                Stream.concat(Stream.of(member), names.filter(named))
-                        .map(List::of)
-                        .toList();
-        };
+        return new StepActions(file, step, member.name()).of(remedy, text);
     }
 }

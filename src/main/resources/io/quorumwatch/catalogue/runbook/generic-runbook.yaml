@@ -16,9 +16,11 @@ causes:
     summary: The agent's own client certificate has expired, or is not valid yet.
     proof: The dates in the agent's own certificate.
     explains: [member-down, watcher-blind, connections-failing, client-check-failing, certificate-expiring]
-    remedy: >-
-      Renew the agent's client certificate (`cert-file` under `tls` or `write-check` of {cluster}): {detail.error}. No restart is needed.
-      Other clients are affected only if they share it.
+    remedy:
+      step: >-
+        Renew the agent's client certificate (`cert-file` under `tls` or `write-check` of {cluster}): {detail.error}. No restart is needed.
+        Other clients are affected only if they share it.
+      action: {repair: agent}
   agent-clock-differs:
     summary: The agent rejects a certificate that is valid by the member's own clock.
     proof: The time in the member's responses, and the dates in its certificate.
@@ -28,19 +30,24 @@ causes:
       step: >-
         The agent cannot connect to {member}: {detail.error}. Correct the clock that is wrong (`timedatectl` on the agent's host and on {host}).
         If it is that of {host}, other clients reject the certificate too, so renew it.
+      action: {inspect: [clock, agent]}
   agent-file-unusable:
     summary: The agent cannot use one of its key, certificate, token or password files.
     proof: The error from reading the file.
     explains: &agent [member-down, watcher-blind, connections-failing, client-check-failing]
-    remedy: >-
-      Restore the file on the agent's host: {detail.error}. No restart is needed. Test it with `quorumwatch check --live FILE`.
+    remedy:
+      step: >-
+        Restore the file on the agent's host: {detail.error}. No restart is needed. Test it with `quorumwatch check --live FILE`.
+      action: {repair: agent}
   agent-descriptors-exhausted:
     summary: The agent has run out of file descriptors, so it cannot open connections.
     proof: The operating system's error.
     explains: *agent
-    remedy: >-
-      Raise the agent's own file descriptor limit: with `prlimit` for the running process, and with LimitNOFILE for its next start.
-      `ls -l /proc/PID/fd` on the agent's host shows what uses them.
+    remedy:
+      step: >-
+        Raise the agent's own file descriptor limit: with `prlimit` for the running process, and with LimitNOFILE for its next start.
+        `ls -l /proc/PID/fd` on the agent's host shows what uses them.
+      action: {repair: agent}
   agent-address-unavailable:
     summary: The agent's host has no free local port, or no address from which it could connect.
     proof: The operating system's error.
@@ -50,6 +57,7 @@ causes:
       step: >-
         On the agent's host, compare the number of open and recently closed sockets to {host} (`ss -tan`) with `sysctl net.ipv4.ip_local_port_range`.
         Widen that range, or make the program that uses up the ports reuse its connections. If there are few, check that the host has an address of the same IP version.
+      action: {inspect: agent}
   agent-dns-failing:
     summary: The agent cannot resolve the members' host names.
     proof: The resolver's error, for all members or for one that still responds.
@@ -59,13 +67,16 @@ causes:
       step: >-
         Check DNS on the agent's host with `getent hosts {host}` and /etc/resolv.conf. Clients that use the same resolver may be affected too.
         If other names resolve, check that {member} is running: a container's name ends with it.
+      action: {inspect: agent}
   proxy-failing:
     summary: A proxy between the agent and the members does not pass its requests on.
     proof: The proxy's error, for all members or for one that still responds.
     explains: *agent
-    remedy: >-
-      Check the proxy in `proxy-url` of {cluster}, or the one in front of {member}: "{detail.error}". Clients that use it may be affected too.
-      If the proxy works, check that it reaches {member}.
+    remedy:
+      step: >-
+        Check the proxy in `proxy-url` of {cluster}, or the one in front of {member}: "{detail.error}". Clients that use it may be affected too.
+        If the proxy works, check that it reaches {member}.
+      action: {inspect: [agent, network]}
   watcher-cut-off:
     summary: The agent cannot reach the members, but they may still reach each other.
     proof: Members of a mesh keep their links to the unreachable ones, or the agent itself has missed scrapes or lacks a file.
@@ -75,27 +86,36 @@ causes:
       check: >-
         Check the network and DNS on the agent's host (`ip route`, ping a member), and that no firewall blocks the port of {url}. Check the
         {term:cluster} from another host before you change anything in it.
+      action: {inspect: [clients, agent], of: voters}
   planned-work:
     summary: A maintenance window is open for the member or the {term:cluster}.
     proof: The window covers all firing conditions.
-    remedy: Maintenance is in progress. Conditions that are still firing at {detail.until} are notified then.
+    remedy:
+      step: Maintenance is in progress. Conditions that are still firing at {detail.until} are notified then.
+      action: {wait: none}
   no-members:
     summary: The agent has no members for this {term:cluster}, so nothing is monitored.
     proof: Discovery returns no member.
     explains: [watcher-blind]
-    remedy: >-
-      Check that {detail.sources} exists and lists the members. `quorumwatch check --live FILE` shows why targets are rejected.
-      If it finds them, raise `agent.max-members`.
+    remedy:
+      step: >-
+        Check that {detail.sources} exists and lists the members. `quorumwatch check --live FILE` shows why targets are rejected.
+        If it finds them, raise `agent.max-members`.
+      action: {inspect: agent}
   wrong-profile:
     summary: A member responds with metrics that do not belong to the configured profile.
     proof: The response matches another profile.
     explains: [member-down, member-booting, quorum-margin, quorum-lost, leader-absent, watcher-blind]
-    remedy: "Set `profile: {detail.profile}` for {cluster} in the agent's configuration (now {profile}), or correct the members' URLs."
+    remedy:
+      step: "Set `profile: {detail.profile}` for {cluster} in the agent's configuration (now {profile}), or correct the members' URLs."
+      action: {repair: agent}
   wrong-url:
     summary: A server responds at a member's address, but the configured URL has never returned what the profile reads.
     proof: The response's status or body.
     explains: [member-down, watcher-blind]
-    remedy: Correct the URL of {member} (now {url}) or the profile. `quorumwatch check --live FILE` names the ones that fit.
+    remedy:
+      step: Correct the URL of {member} (now {url}) or the profile. `quorumwatch check --live FILE` names the ones that fit.
+      action: {repair: agent}
   credentials-rejected:
     summary: A member rejects the agent's scrapes with HTTP 401 or 403.
     proof: The response's status.
@@ -106,12 +126,17 @@ causes:
         step: >-
           {member} accepted the agent's credentials before, so try it from a client. If clients work, check the credentials for {member} in the
           agent's configuration, and test them with `quorumwatch check --live FILE`.
-      - Check the credentials for {member} in the agent's configuration, and test them with `quorumwatch check --live FILE`.
+        action: {inspect: clients}
+        then: {repair: agent}
+      - step: Check the credentials for {member} in the agent's configuration, and test them with `quorumwatch check --live FILE`.
+        action: {repair: agent}
   scrapes-rate-limited:
     summary: A member rejects the agent's scrapes with HTTP 429. It may still serve other clients.
     proof: The response's status.
     explains: [member-down, watcher-blind]
-    remedy: Exempt the agent from the rate limit of {member} or of its proxy, or find the client that uses up the limit.
+    remedy:
+      step: Exempt the agent from the rate limit of {member} or of its proxy, or find the client that uses up the limit.
+      action: {repair: configuration}
   client-certificate-required:
     summary: A member requires a client certificate, and the agent has none that it trusts.
     proof: The TLS error.
@@ -124,7 +149,10 @@ causes:
           - &client-certificate >-
             Set `cert-file` and `key-file` under `tls` for {cluster} in the agent's configuration, with a certificate that {member} trusts and
             that has not expired. Test them with `quorumwatch check --live FILE`.
-      - *client-certificate
+        action: {inspect: clients}
+        then: {repair: agent}
+      - step: *client-certificate
+        action: {repair: agent}
   certificate-untrusted:
     summary: The agent does not accept a member's certificate. Other clients may.
     proof: The TLS error.
@@ -134,6 +162,8 @@ causes:
       step: >-
         Try {member} from a client, with that client's own trust store. If it fails too, {certificate}, and that {member} sends its
         intermediate certificates. Only if clients work, add the new authority to `ca-file` under `tls` for {cluster} in the agent's configuration.
+      action: {inspect: [clients, certificates]}
+      then: {repair: agent}
   monitoring-port-closed:
     summary: A member serves its clients, but the agent cannot connect to the port that it scrapes.
     proof: A client check passes while the scrapes fail, in a system that elects its own leader.
@@ -144,20 +174,26 @@ causes:
         Check the `metrics` URL of {member} in the agent's configuration (now {url}), that its process responds on that port, and the firewall
         rules between the agent and {host}.
       step: "{member} serves clients, so do not restart it yet."
+      action: {inspect: [configuration, network]}
+      then: {inspect: agent}
   wrong-scheme:
     summary: The agent uses HTTP on a member's TLS port, or HTTPS on a port without TLS.
     proof: The TLS error, at a URL that has never worked.
     explains: [member-down, watcher-blind]
-    remedy: >-
-      Check the scheme (http or https) in the URL of {member} (now {url}). For https, also set `ca-file`, `cert-file` and `key-file` under
-      `tls`. Test them with `quorumwatch check --live FILE`.
+    remedy:
+      step: >-
+        Check the scheme (http or https) in the URL of {member} (now {url}). For https, also set `ca-file`, `cert-file` and `key-file` under
+        `tls`. Test them with `quorumwatch check --live FILE`.
+      action: {inspect: agent}
   wrong-address:
     summary: Nothing has ever listened at a member's configured address, although its peers are connected to it.
     proof: The port has always refused connections, and all peers keep their links.
     explains: [member-down, watcher-blind]
-    remedy: >-
-      Check the host and port in the URL of {member} (now {url}), and that {member} serves its metrics there. Its peers reach it, so it is
-      running.
+    remedy:
+      step: >-
+        Check the host and port in the URL of {member} (now {url}), and that {member} serves its metrics there. Its peers reach it, so it is
+        running.
+      action: {inspect: [agent, configuration]}
   certificate-expired:
     summary: The TLS certificate of a member has expired. Open connections still work, but new ones fail.
     proof: The date in the certificate.
@@ -167,6 +203,7 @@ causes:
       step: >-
         Renew the expired certificate of {member}. Do not restart any member until then, because it could not reconnect.
         Afterwards {certificate}.
+      action: {repair: certificates}
   file-descriptors-exhausted:
     summary: A member's own metrics show that it has run out of file descriptors, so it accepts no new connections.
     proof: It reports that it uses 98% of its limit, or can no longer count them.
@@ -176,26 +213,32 @@ causes:
       step: >-
         {member} has reached its file descriptor limit. Close the clients that leak connections (`ss -tn` on {host}), or raise the limit:
         with `prlimit` for the running process, and with LimitNOFILE for its next start.
+      action: {repair: connections}
   wrong-group:
     summary: A member belongs to a different {term:cluster} than its peers.
     proof: It reports another group, or lists itself as the only member.
     explains: [member-booting, connectivity, leadership, history, progress, rounds]
     remedy:
       check: Check that the configured address of {member} is correct, then compare its {term:cluster} settings with those of its peers.
+      action: {inspect: [agent, configuration]}
   statefulset-scaled-to-zero:
     summary: The members' StatefulSet was scaled to 0 replicas.
     proof: The Kubernetes API.
     explains: &shutdown [member-down, member-booting, watcher-blind, connections-failing, split-brain-risk, connectivity, leadership, progress, rounds]
-    remedy: >-
-      Restore the earlier number of replicas with `kubectl scale statefulset -n {detail.namespace} {detail.statefulset} --replicas NUMBER`.
-      If the shutdown is intended, open a maintenance window with `--outage`.
+    remedy:
+      step: >-
+        Restore the earlier number of replicas with `kubectl scale statefulset -n {detail.namespace} {detail.statefulset} --replicas NUMBER`.
+        If the shutdown is intended, open a maintenance window with `--outage`.
+      action: {start: member}
   statefulset-deleted:
     summary: The members' StatefulSet was deleted.
     proof: The Kubernetes API.
     explains: *shutdown
-    remedy: >-
-      Install the StatefulSet {detail.statefulset} again, and keep its volumes (`kubectl get pvc -n {detail.namespace}`). If it is gone for
-      good, remove {cluster} from the agent's configuration.
+    remedy:
+      step: >-
+        Install the StatefulSet {detail.statefulset} again, and keep its volumes (`kubectl get pvc -n {detail.namespace}`). If it is gone for
+        good, remove {cluster} from the agent's configuration.
+      action: {start: member}
   pod-node-lost:
     summary: The Kubernetes node of a member's pod is not ready, or was deleted.
     proof: The Kubernetes API, while the member does not respond.
@@ -205,28 +248,36 @@ causes:
         step: >-
           The Kubernetes node {detail.node_name} was deleted, and the pod {member} must start on another. If it stays Pending,
           `kubectl describe pod -n {detail.namespace} {member}` shows why: its volume may be bound to that node.
+        action: {inspect: host}
       - brief: Find out why the node is not ready with `kubectl describe node {detail.node_name}`.
         step: >-
           The Kubernetes node {detail.node_name} is not ready; see `kubectl describe node {detail.node_name}`. Its pods are not replaced until it returns. Only if
           the machine is off for good, free them with
           `kubectl taint node {detail.node_name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.
+        action: {inspect: host}
   pod-oom-killed:
     summary: A member's container was killed for lack of memory.
     proof: The Kubernetes API.
     explains: &pod [member-down, crash-loop, member-booting, connections-failing, split-brain-risk, connectivity, leadership, history, progress, rounds]
-    remedy: >-
-      Compare the memory limit of {member} (`kubectl describe pod -n {detail.namespace} {member}`) with what it needs. Raise the limit, or
-      reduce the load. If it has no limit, its node ran out of memory.
+    remedy:
+      step: >-
+        Compare the memory limit of {member} (`kubectl describe pod -n {detail.namespace} {member}`) with what it needs. Raise the limit, or
+        reduce the load. If it has no limit, its node ran out of memory.
+      action: {repair: memory}
   pod-evicted:
     summary: The kubelet evicted a member's pod, because the pod or its node ran short of a resource.
     proof: The Kubernetes API.
     explains: *pod
-    remedy: Read which resource ran short with `kubectl events -n {detail.namespace} --for pod/{member}`, and free or raise it.
+    remedy:
+      step: Read which resource ran short with `kubectl events -n {detail.namespace} --for pod/{member}`, and free or raise it.
+      action: {repair: host}
   pod-pending:
     summary: A member's pod cannot be scheduled, or its container cannot be created.
     proof: The Kubernetes API.
     explains: *pod
-    remedy: Remove the obstacle that `kubectl describe pod -n {detail.namespace} {member}` shows. Keep the pod's volume.
+    remedy:
+      step: Remove the obstacle that `kubectl describe pod -n {detail.namespace} {member}` shows. Keep the pod's volume.
+      action: {repair: host}
   member-stopped:
     summary: A member's port refuses connections and its peers have lost it.
     proof: Its port refuses connections after it was seen running, or it announced its leave, and no peer keeps a link to it.
@@ -235,11 +286,15 @@ causes:
       - if: [detail.all_needed]
         brief: Start {detail.needed_with_hosts}.
         step: Start {detail.all_needed}, because service needs each of them. {start}.
+        action: {start: needed}
       - if: [detail.needed]
         brief: Start {detail.needed_with_hosts}.
         step: Start {detail.needed} to restore quorum. {start}.
-      - "{start}."
+        action: {start: needed}
+      - step: "{start}."
+        action: {start: member}
       - check: Check whether {member} is running on {host}, and listens at {url}.
+        action: {inspect: process}
   disk-stalled:
     summary: A member responds to scrapes, but no write to its log completes.
     proof: Its own metrics show that a log write has waited for 5 s.
@@ -249,6 +304,7 @@ causes:
       step: >-
         Check the disk that holds the log of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`) and the storage behind it, and send clients
         to the other members. A restart does not help while the disk hangs, and {member} catches up by itself when it returns.
+      action: {inspect: disk}
   member-frozen:
     summary: A member accepts connections but does not respond, or responds but makes no progress.
     proof: >-
@@ -260,7 +316,11 @@ causes:
         step: &fence >-
           {member} was the {term:leader} and may still accept writes. Keep clients away from it, or power off {host}, until it has rejoined
           as a {term:follower}.
-      - {check: "{process-state}.", step: "If it does not resume, {restart}."}
+        action: {stop: member}
+      - check: "{process-state}."
+        step: "If it does not resume, {restart}."
+        action: {inspect: process}
+        then: {restart: member}
   leader-stuck:
     summary: The {term:leader} answers no requests, but its {term:followers} still hear it, so they elect no other.
     proof: It does not respond, its followers keep it, and the client checks through them fail.
@@ -270,6 +330,8 @@ causes:
       step: >-
         Read the end of the log of {member} to see what its requests wait for. Then check its disk and memory on {host} (`iostat -x 1 5`,
         `vmstat 1`). Do not restart its {term:followers}.
+      action: {inspect: log}
+      then: {inspect: [disk, memory]}
   member-never-joined:
     summary: A configured member has never been seen in the {term:cluster}.
     proof: The agent saw the others start, and its port has always refused connections.
@@ -277,17 +339,24 @@ causes:
     remedy:
       check: Compare the settings of {member} with those of its peers.
       step: Then {restart}.
+      action: {inspect: configuration}
+      then: {restart: member}
   voter-not-started:
     summary: A voter was added to the {term:cluster} and has not started. It already counts for the quorum.
     proof: The members list it, and none has ever had a link to it.
     explains: &unmonitored [quorum-lost, quorum-margin, bond-missing, leader-absent, election-fruitless, commit-frozen]
-    remedy: Start the new member {detail.id} and add it to the agent's configuration.
+    remedy:
+      step: Start the new member {detail.id} and add it to the agent's configuration.
+      action: {start: none}
+      then: {repair: agent}
   unmonitored-member-down:
     summary: The members have lost a voter that the agent does not monitor.
     explains: *unmonitored
     remedy:
       check: Find the member {detail.id}, and check whether it runs and why the agent's configuration or discovery does not list it.
       step: Start it if it is down.
+      action: {inspect: [membership, process], of: none}
+      then: {start: none}
   configuration-outdated:
     summary: Members were replaced, and the agent watches none of the new ones.
     proof: The last member list.
@@ -298,20 +367,24 @@ causes:
       step: >-
         The {term:cluster} may be serving through {detail.voters}. Check its member list there, and put those members in the agent's
         configuration, or follow the list with `discover.member-list`. It has removed {detail.removed}.
+      action: [{inspect: membership, of: none}, {repair: agent}]
   duplicate-address:
     summary: Two configured addresses lead to the same member, so another member is not monitored.
     proof: Both addresses report the same member id.
     explains: [quorum-margin, watcher-blind, voter-unwatched]
-    remedy: Correct the address of {member} or {detail.original} in the agent's configuration.
+    remedy:
+      step: Correct the address of {member} or {detail.original} in the agent's configuration.
+      action: {repair: agent}
   split-at-start:
     summary: The members did not all connect when they started, and may have elected several leaders.
     proof: The agent saw several leaders during the start, and there still are or progress has stopped.
     explains: [connectivity, leadership, history, progress, rounds]
     remedy:
-      restarts: any
       brief: Check that the members connect within a minute, and that one {term:leader} is left.
       check: Wait one minute for the members to connect, then check that one {term:leader} is left and that the {term:cluster} makes progress.
       step: If it does not, restart them one at a time, each only when the previous one responds again.
+      action: {inspect: status, of: voters}
+      then: {restart: voters}
   network-partition:
     summary: The members respond to the agent but are split into groups that cannot reach each other.
     explains: [member-degraded, connectivity, leadership, history, progress, rounds]
@@ -319,12 +392,16 @@ causes:
       - if: [detail.majority=true]
         check: &sides Check the network between the {detail.sides} (ping, traceroute, firewall rules).
         step: Do not restart members on the majority side.
-      - {check: *sides, step: "Do not restart any member, because that does not reconnect them."}
+        action: {inspect: network, of: voters}
+      - check: *sides
+        step: "Do not restart any member, because that does not reconnect them."
+        action: {inspect: network, of: voters}
   link-cut:
     summary: Two members cannot reach each other, while the rest of the {term:cluster} is connected.
     explains: [connectivity, leadership, history, progress, rounds]
     remedy:
       check: Check the network between the two ends of {detail.link} (ping in both directions, firewall rules, routes).
+      action: {inspect: network, of: detail.link}
   link-one-way:
     summary: Messages between two members pass in only one direction.
     explains: [connectivity, leadership, history, progress, rounds]
@@ -334,6 +411,8 @@ causes:
         Check whether messages from {member} reach {detail.receiver}: read the firewall rules for the peer port on both hosts, inbound and
         outbound, and connect to that port from each to the other. A ping can succeed while the port is blocked. Check that both listen on
         their peer address, and not only on localhost. If either has moved, check its address in the member list.
+      action: {inspect: network, of: [member, detail.receiver]}
+      then: {inspect: configuration, of: [member, detail.receiver]}
   link-flapping:
     summary: The network of a member, or one link, keeps failing and returning.
     explains: [member-down, member-degraded, connections-failing, proposals-failing, peer-round-trip-slow, connectivity, leadership, history, progress, rounds]
@@ -344,8 +423,10 @@ causes:
           Check the network between the two ends of {detail.link} for packet loss and changing routes (`mtr`), also with large packets
           (`ping -M do -s 1472`).
         step: &unstable Do not restart other members until it is stable.
+        action: {inspect: network, of: detail.link}
       - check: "Check the network of {member} on {host}: link resets (`ip -s link`, `dmesg | tail`) and packet loss (`mtr`)."
         step: *unstable
+        action: {inspect: network}
   member-not-rejoined:
     summary: A member is running again after a restart, but receives nothing from the {term:leader}.
     explains: [client-check-failing, connectivity, progress]
@@ -355,23 +436,29 @@ causes:
         Check that the {term:cluster}'s member list has the present address of {member}, and that new connections pass between its peer port
         and that of {leader-name}, in both directions. If so, read its log: it may be loading a snapshot, or failing TLS.
       step: Stop no other {term:member} until it has rejoined.
+      action: {inspect: [membership, network]}
+      then: {inspect: log}
   leader-interrupted:
     summary: All {term:followers} keep losing their {term:leader} together, as when its server crashes and recovers by itself.
     explains: [member-degraded, connections-failing, proposals-failing, client-check-failing, connectivity, leadership, progress]
     remedy:
       brief: Check the log of {member} and `dmesg | tail` on {host} for crashed or killed processes.
       check: "{log:terminated|killed|panic|fatal|recovery}, and check `dmesg | tail` on {host} for processes killed for lack of memory. If neither shows a crash, check its network (`mtr`)."
+      action: {inspect: [log, memory]}
+      then: {inspect: network}
   member-starved:
     summary: A member is running but responds late or intermittently.
     explains: [member-down, member-degraded, connections-failing, resources-outside-baseline, connectivity, leadership, history, progress, rounds]
     remedy:
       check: Check whether {member} is short of CPU or memory on {host} (`top`, `vmstat 1`, `dmesg | tail`).
+      action: {inspect: [cpu, memory]}
   member-restarted:
     summary: A member restarted and is catching up.
     proof: Its port refused connections within the last minute, and it now rejects credentials that it accepted before.
     explains: [member-down, crash-loop, member-booting, connectivity, leadership, history, progress, rounds]
     remedy:
       check: To find out why it restarted, {exit-log}.
+      action: {inspect: log}
   disk-slow:
     summary: The disk latency of a member is above its threshold.
     proof: Its own metrics have shown that for 8 s.
@@ -381,6 +468,7 @@ causes:
     explains: [proposals-failing, connectivity, leadership, progress]
     remedy:
       check: Run `iostat -x 1 5` on {host} and check for other writers on the disk of {member}.
+      action: {inspect: disk}
   network-slow:
     summary: Messages between members arrive late, as over a lossy or saturated link.
     when: [peer-round-trip-slow]
@@ -388,6 +476,7 @@ causes:
     explains: [proposals-failing, connectivity, leadership, progress]
     remedy:
       check: Check for packet loss and full queues between {member} and its peers (`mtr`, `ss -ti`).
+      action: {inspect: network}
   data-files-unusable:
     summary: A server cannot open, read or write its data files. Open connections may still work.
     proof: The server's error in a client check.
@@ -398,6 +487,7 @@ causes:
         {detail.error} On {host}, check that the data directory of {member} and every file in it belong to the server's user (`ls -lR`), that
         its volume is mounted read-write (`findmnt`), and `dmesg` for disk errors. Do not delete any file, and do not restart {member} until
         then, because it may not start again.
+      action: {inspect: [disk, data]}
   pool-disabled:
     summary: PgBouncer rejects every new client of a database after `DISABLE`. Open connections still work.
     proof: PgBouncer's error in a client check.
@@ -407,6 +497,7 @@ causes:
       step: >-
         {detail.error} Find out who disabled that database on {host}, and why. If that work is over, run `ENABLE DATABASE_NAME;` in PgBouncer's
         admin console.
+      action: {run: enable-pool}
   client-requests-failing:
     summary: There is a {term:leader}, but the agent's client checks fail.
     proof: The server's error names the fault.
@@ -415,26 +506,37 @@ causes:
       - if: [detail.fault=read_only]
         brief: Find out which setting makes {member} read-only, and why it was set, before you change it.
         step: "{detail.error} Find out which setting makes {member} read-only, and why it was set, before you change it."
+        action: {inspect: configuration}
       - if: [detail.fault=no_space]
         brief: Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete its data or log files.
         step: "{detail.error} Check the free space of {member} on {host} (`df`), and grow its volume. Do not delete its data or log files."
+        action: {repair: disk}
       - if: [detail.fault=connection_limit]
         brief: Find the clients that hold the connections of {member} (`ss -tn` on {host}).
         check: "{detail.error} Find the clients that hold the connections of {member} (`ss -tn` on {host}), and whether they wait for its disk or a lock."
         step: Close the idle ones.
+        action: {inspect: connections}
+        then: {repair: connections}
       - if: [detail.fault=refused]
         brief: &client-requests-failing-brief >-
           Check that {member} listens on its client port (`ss -ltn` on {host}), and that no firewall blocks it.
         check: &port "{detail.error} Check that {member} listens on its client port (`ss -ltn` on {host}), and that no firewall blocks it."
-      - {brief: *client-requests-failing-brief, if: [detail.fault=filtered], check: *port}
+        action: {inspect: [configuration, network]}
+      - brief: *client-requests-failing-brief
+        if: [detail.fault=filtered]
+        check: *port
+        action: {inspect: [configuration, network]}
       - if: [detail.fault=timeout]
         brief: Requests time out, so check the processes (`ps -eo pid,stat,args`) and the disk (`df`, `iostat -x 1 5`) of {member} on {host}.
         check: >-
           {detail.error} Check the server processes of {member} on {host} (`ps -eo pid,stat,wchan,args`; state T is stopped), its disk (`df`,
           `iostat -x 1 5`, `dmesg | tail`), any synchronous standby or audit device that writes wait for, and the load from clients. {log:error|warn|timed out}.
+        action: {inspect: [process, disk]}
+        then: {inspect: [log, clients]}
       - brief: >-
           {log:error|warn|timed out}.
         check: "{detail.error} Start from that error. {log:error|warn|timed out}."
+        action: {inspect: log}
   unknown:
     summary: No known cause matches the evidence.
     remedy:
@@ -443,61 +545,87 @@ causes:
       step: >-
         {log:panic|error|warn|lost|rejected|timed out}. Then see {detail.condition} in the runbook (`quorumwatch generate runbook`) and
         check the blind spots of {cluster}.
+      action: {inspect: log}
 
 remedies:
-  watcher-cut-off.overloaded: >-
-    Check the CPU load on the agent's host (`top`), and give the agent more CPU or fewer members. Until then the state of the
-    {term:cluster} is unknown.
-  watcher-cut-off.credentials: "Make the credential and TLS files for {member} readable by the agent: {detail.error}."
-  no-members.pods: >-
-    Check that `kubectl get pods -n {detail.namespace} -l {detail.selector}` lists the members. If it does, search the agent's log for
-    discovery_failed: its account must be allowed to list and watch pods.
-  no-members.limit: Raise `agent.max-members` and reload, or move {cluster} to another agent.
+  watcher-cut-off.overloaded:
+    step: >-
+      Check the CPU load on the agent's host (`top`), and give the agent more CPU or fewer members. Until then the state of the
+      {term:cluster} is unknown.
+    action: {repair: agent}
+  watcher-cut-off.credentials:
+    step: "Make the credential and TLS files for {member} readable by the agent: {detail.error}."
+    action: {repair: agent}
+  no-members.pods:
+    step: >-
+      Check that `kubectl get pods -n {detail.namespace} -l {detail.selector}` lists the members. If it does, search the agent's log for
+      discovery_failed: its account must be allowed to list and watch pods.
+    action: {inspect: agent}
+  no-members.limit:
+    step: Raise `agent.max-members` and reload, or move {cluster} to another agent.
+    action: {repair: agent}
   certificate-untrusted.name:
     brief: >-
       Try {member} from a client: its certificate lacks the expected name. Set the agent's `server-name` only if clients work.
     step: >-
       The certificate of {member} does not have the name that the agent expects. Try it from a client, and if that fails too, {certificate}.
       Only if clients work, set `server-name` under `tls` for {cluster} in the agent's configuration.
-  wrong-profile.member: Correct the URL of {member} (now {url}). It returns {detail.profile} metrics instead of {profile} metrics.
+    action: {inspect: [clients, certificates]}
+    then: {repair: agent}
+  wrong-profile.member:
+    step: Correct the URL of {member} (now {url}). It returns {detail.profile} metrics instead of {profile} metrics.
+    action: {repair: agent}
   wrong-profile.unknown:
     check: >-
       Check that {url} is the metrics endpoint of {member} and that {profile} is the right profile. `quorumwatch check --live FILE` lists
       the missing metrics.
-  wrong-url.trailing-slash: >-
-    If you configured the URL of {member} with a trailing slash ({url}), remove it: the profile's default path is added only to a URL
-    without a path. `quorumwatch check --live FILE` names the URL and profile that fit.
+    action: {inspect: agent}
+  wrong-url.trailing-slash:
+    step: >-
+      If you configured the URL of {member} with a trailing slash ({url}), remove it: the profile's default path is added only to a URL
+      without a path. `quorumwatch check --live FILE` names the URL and profile that fit.
+    action: {repair: agent}
   planned-work.exceeded:
     check: Ask the operator who is working on {detail.target} whether this is expected, and investigate the other causes meanwhile.
-  wrong-group.configured: Correct the parameter `group` of {cluster} (now {parameter.group}), or leave it out so that the group is detected.
+    action: {inspect: status}
+  wrong-group.configured:
+    step: Correct the parameter `group` of {cluster} (now {parameter.group}), or leave it out so that the group is detected.
+    action: {repair: agent}
   member-stopped.unconfirmed:
     check: Check that {url} is the right address for {member}, and whether it is running.
     step: If it is not, {start}.
+    action: {inspect: [agent, process]}
+    then: {start: member}
   voter-unwatched:
     brief: Add {detail.voters} to the members of {cluster} in the agent's configuration.
     step: >-
       Add {detail.voters} to the members of {cluster} in the agent's configuration, or follow the member list with `discover.member-list`.
       If you leave voters out on purpose, set the parameter committee-size.
+    action: {repair: agent}
   member-stopped.removed:
     brief: >-
       {member} was removed from the {term:cluster}. Add it again, or take it out of the agent's configuration if that was intended.
     step: >-
       {member} is no longer in the {term:cluster}. If it failed, add it again or replace it. To accept the smaller {term:cluster}, take it out of
       the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
+    action: {run: add-member}
   member-stopped.left:
     brief: Start {member} again with its data, unless it was retired. Stop no other {term:member} until it votes again.
     step: >-
       {member} left the {term:cluster} gracefully, as it does for an upgrade. Start it again with its data, and stop no other {term:member} until
       it is a voter again. If it was retired, take it out of the agent's configuration or, if it was discovered, lower the parameter committee-size.
+    action: {start: member}
   member-stopped.unlisted:
     brief: Start or replace {member}, unless it was retired.
     step: >-
       {member} is not running, and is not a voter of the {term:cluster}. If it is new, start it. If it failed and was removed, bring it back
       or replace it. To accept the smaller {term:cluster}, set the parameter committee-size to {detail.votes}.
+    action: {start: member}
   member-restarted.rejecting:
     check: >-
       {member} is running again, but rejects the credentials that it accepted before. It may not have caught up with its peers yet. If that
       lasts, check that it has a {term:leader} and kept its data.
+    action: {inspect: [status, data]}
   disk-stalled.inferred:
     brief: Check that the disk of {member} on {host} has space and completes writes (`df`, `iostat -x 1 5`).
     check: >-
@@ -505,6 +633,8 @@ remedies:
       overload or a stopped server process (state T in `ps -eo pid,stat,args`), and that the {term:leader} and its {term:followers} reach each other's peer ports,
       also with large packets (`ping -c 3 -M do -s 1472 {host}`).
     step: A restart does not help while a disk hangs.
+    action: {inspect: disk}
+    then: {inspect: [process, network]}
   network-partition.inferred:
     brief: >-
       Connect from the host of {detail.follower} to the replication port of its {term:leader}. If that fails, check the network between
@@ -513,68 +643,95 @@ remedies:
       {detail.follower} receives nothing. Connect from its host to the replication port of its {term:leader}. If that fails, check the
       network between them. If it works, large packets are dropped (`ping -c 3 -M do -s 1472 {host}`), or the sending or receiving process
       hangs: check `ps -eo stat,args` on both hosts.
+    action: {inspect: network, of: [member, detail.follower]}
+    then: {inspect: process, of: [member, detail.follower]}
   link-one-way.inferred:
     brief: Connect from {host} to the peer port of {detail.receiver}. If that fails, check the firewall rules on both hosts.
     check: >-
       {detail.fact}. Connect from {host} to the peer port of {detail.receiver}. If that fails, check the firewall rules on both hosts. If it
       works, read the logs of both for gossip and TLS errors.
+    action: {inspect: network, of: [member, detail.receiver]}
+    then: {inspect: log, of: [member, detail.receiver]}
   link-flapping.inferred:
     brief: Run `mtr` from {host} to its peers. If no packet is lost, check the disk and memory of {member}.
     check: >-
       Run `mtr` from {host} to its peers for a minute, and check for link resets (`ip -s link`). If no packet is lost, {member} pauses
       instead: check its disk and memory (`iostat -x 1 5`, `vmstat 1`).
     step: Do not restart other members until it is stable.
-  member-stopped.recovered: If the stop was not planned, {exit-log}.
+    action: {inspect: [network, disk, memory]}
+  member-stopped.recovered:
+    step: If the stop was not planned, {exit-log}.
+    action: {inspect: log}
   member-frozen.unreachable:
-    - {if: [split-brain-risk], step: *fence}
+    - if: [split-brain-risk]
+      step: *fence
+      action: {stop: member}
     - brief: &member-frozen-unreachable-brief >-
         Run `ping -c 3 {host}`. If it replies, check the process and log of {member}; otherwise check the host's console.
       check: >-
         Run `ping -c 3 {host}`. If there is no reply, the host of {member} is down or cut off, so check its console. If it replies,
         {process-state}.
+      action: {inspect: [host, network, process, log]}
   member-frozen.unconfirmed:
-    - {if: [split-brain-risk], step: *fence}
-    - {check: "{process-state}.", step: "Do not restart it while its peers still have {term:links} to it."}
+    - if: [split-brain-risk]
+      step: *fence
+      action: {stop: member}
+    - check: "{process-state}."
+      step: "Do not restart it while its peers still have {term:links} to it."
+      action: {inspect: process}
   member-never-joined.absent:
-    - Start {member} on {host}.
+    - step: Start {member} on {host}.
+      action: {start: member}
     - check: Check whether {member} is running on {host}, and listens at {url}.
+      action: {inspect: process}
   member-never-joined.silent:
     check: "{process-state}."
     step: If it is not running, start {member}.
+    action: {inspect: process}
+    then: {start: member}
   split-at-start.rivals:
     - if: [leader-multiple]
-      restarts: named
       brief: >-
         If more than one {term:leader} is left after a minute, stop writes and save their logs and data. The full procedure then discards one
         side's entries.
       backup: Wait one minute for one {term:leader} to step down. If none does, save the logs and data of both sides.
       destructive: Then restart {detail.leader} (SIGTERM). Entries that only its side committed are lost.
+      action: {inspect: status, of: voters}
+      then: [{run: backup, of: voters}, {restart: detail.rival, loses-writes: true}]
     - check: Check that one {term:leader} steps down within a minute.
+      action: {inspect: status, of: voters}
   split-at-start.stuck:
-    restarts: any
     step: >-
       Restart the members one at a time, each only when the previous one responds again. The {term:cluster} started split and has not recovered.
+    action: {restart: voters}
   member-starved.hidden:
     brief: Run `curl -m 5 {url}` on {host}. If it responds at once, check the firewall; otherwise the host's CPU and memory.
     check: >-
       Run `curl -m 5 {url}` on {host}. If it responds at once, a firewall or route is blocking the agent from the port of that `metrics`
       URL. Otherwise check whether {member} is short of CPU or memory (`top`, `vmstat 1`, `dmesg | tail`).
+    action: {inspect: [network, cpu, memory]}
   unknown.tls:
     brief: *credentials-rejected-brief
     step: >-
       Try {member} from a client, and {certificate}. If clients work, check `ca-file`, `cert-file` and `server-name` under `tls` in the agent's
       configuration.
-  unknown.bad-response: To see what is wrong with the response, {inspect}.
+    action: {inspect: [clients, certificates]}
+    then: {repair: agent}
+  unknown.bad-response:
+    step: To see what is wrong with the response, {inspect}.
+    action: {inspect: status}
   unknown.moved:
     brief: &unknown-moved-brief Try {member} from a client, and check its listen address (`ss -ltn`) and the firewall on {host}.
     step: >-
       Try {member} from a client. Its peers reach it, so it is running: check its listen address (`ss -ltn`) and the firewall on {host}. Only if
       clients work, correct the address of {member} in the agent's configuration (now {url}).
+    action: {inspect: [clients, configuration, network]}
   unknown.hidden:
     brief: *unknown-moved-brief
     step: >-
       The {term:leader} commits, so a majority is running, although the agent cannot connect to {member}. Check on {host} that it accepts new
       connections on its client and peer ports (`ss -ltn`, and the host's firewall).
+    action: {inspect: [clients, configuration, network]}
   unknown.unreachable:
     - if: [quorum-lost]
       brief: Bring {member} back with its data. First check that its host is up with `ping -c 3 {host}`.
@@ -583,86 +740,121 @@ remedies:
         - &host >-
           Run `ping -c 3 {host}`. If there is no reply, the host is off or rebooting, so check its console. If it replies, {member} may be
           starting: check that it runs, and read the end of its log.
+      action: [{inspect: [host, network]}, {start: member}]
+      then: {inspect: [process, log]}
     - brief: *member-frozen-unreachable-brief
       step: ["{member} is still not responding.", *host, A rejected peer certificate can keep it from starting.]
+      action: {inspect: [host, network, process, log]}
   unknown.not-serving:
     - if: [detail.reason=cut-off]
       step: Check the network between {member} and {leader-name} in both directions (ping, firewall rules, peer certificates).
+      action: {inspect: [network, certificates]}
     - if: [detail.reason=lagging]
       step: Check the disk (`iostat -x 1 5`) and CPU load of {member} on {host}, and its bandwidth to {leader-name}.
+      action: {inspect: [disk, cpu, network]}
     - if: [detail.reason=stalled]
       step: >-
         Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`), and that {leader-name} can
         connect to its peer port.
+      action: {inspect: [disk, network]}
     - if: [detail.reason=starting]
       step: "{member} has not finished starting. {log:error|warn|snapshot}."
+      action: {inspect: log}
     - if: [detail.reason=unhealthy, detail.error]
       step: >-
         The client check through {member} fails: "{detail.error}". {log:error|warn|timed out}.
+      action: {inspect: log}
     - if: [detail.reason=unhealthy]
       step: "{member} fails its own health check or accepts no new connections. {log:health|error|timed out}."
+      action: {inspect: log}
     - if: [detail.reason=no-leader]
       step: "{member} is running and waits for a {term:leader}. Check that the other {term:members} are running and can reach it."
-    - Check that {member} is running on {host} and that its network is stable (`mtr`).
+      action: {inspect: [process, network], of: voters}
+    - step: Check that {member} is running on {host} and that its network is stable (`mtr`).
+      action: {inspect: [process, network]}
   unknown.departed:
     brief: &unknown-departed-brief Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
     step: "{detail.departed} is no longer in the agent's configuration. If that was intended, wait for its conditions to clear."
+    action: {inspect: status, of: voters}
   unknown.cluster-waiting:
     brief: *unknown-departed-brief
     step: The {term:cluster} does not serve yet. If that lasts, run `quorumwatch status {cluster}` to see why each {term:member} fails.
+    action: {inspect: status, of: voters}
   unknown.recovering:
     brief: *unknown-departed-brief
     step: Wait for the remaining conditions to clear.
-  unknown.restored: The agent has just restarted and is checking the evidence again. Read this incident again in 10 seconds.
+    action: {inspect: status, of: voters}
+  unknown.restored:
+    step: The agent has just restarted and is checking the evidence again. Read this incident again in 10 seconds.
+    action: {inspect: status, of: voters}
 
   cluster-not-ready:
     brief: Try {cluster} from a client, and run `quorumwatch status {cluster}` to see what is not ready.
     step: >-
       Check whether {cluster} serves requests. `quorumwatch status {cluster}` shows what is not ready. If its state is stale, make sure that
       the agent's configuration lists every {term:member} and that `quorumwatch check --live FILE` reaches them.
-  cluster-not-ready.recovered: The {term:cluster} is ready again. Check the logs of its {term:members} for the time of the outage.
+    action: {inspect: [clients, status], of: voters}
+  cluster-not-ready.recovered:
+    step: The {term:cluster} is ready again. Check the logs of its {term:members} for the time of the outage.
+    action: {inspect: log, of: voters}
   certificate-expiring:
     - if: [detail.client_certificate]
       step: >-
         Renew the agent's own client certificate (`tls.cert-file` of {cluster}) before {detail.expires_at}, or its scrapes will be rejected.
         Afterwards run `quorumwatch check --live FILE`.
+      action: {repair: agent}
     - if: [detail.client_port, detail.expires_at]
       step: The certificate of the client port of {member} is valid until {detail.expires_at}. Renew it, and make the server load the new one.
+      action: {repair: certificates}
     - brief: Renew the certificate of {member} before {detail.expires_at}.
       step: &renew Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
+      action: {repair: certificates}
   certificate-expired.client-port:
     brief: Renew the certificate of the client port of {member}, and make the server load it. Restart no member before that renewal.
     step: >-
       Renew the expired certificate of the client port of {member}, and make the server load the new one. Do not restart any member before its
       certificate is renewed, because that ends the connections that still work.
+    action: {repair: certificates}
   certificate-expiring.first:
     - step: [*renew, "If that one is valid for longer, renew the agent's client certificate (`tls.cert-file`)."]
-  split-brain-risk: *fence
-  member-unstable: >-
-    Run `quorumwatch status {cluster}` to see why {member} does not serve, and read its log around each failure.
-  crash-loop: To find out why it keeps exiting, {exit-log}. No action is needed if you restarted it yourself.
+      action: {repair: certificates}
+  split-brain-risk:
+    step: *fence
+    action: {stop: member}
+  member-unstable:
+    step: >-
+      Run `quorumwatch status {cluster}` to see why {member} does not serve, and read its log around each failure.
+    action: {inspect: [status, log]}
+  crash-loop:
+    step: To find out why it keeps exiting, {exit-log}. No action is needed if you restarted it yourself.
+    action: {inspect: log}
   client-check-failing:
     - if: [detail.fault=rate_limit]
       brief: Try {member} from a client on another host, because it limits the rate of the agent's requests.
       step: >-
         {member} limits the rate of requests, and rejects the {detail.check} check: "{detail.error}". Test a client on another host. If it is
         rejected too, raise the server's rate limit or stop the client that uses it up. Otherwise raise the limit for the agent's address.
+      action: {inspect: clients}
     - if: [detail.reason=setup]
       step: >-
         The {detail.check} check has never passed through {member}: "{detail.error}". Correct its settings, and test them with
         `quorumwatch check --live FILE`. If they are right, check that clients can use {member}.
+      action: {repair: agent}
     - if: [detail.reason=locked]
       step: >-
         The {detail.check} check waits for a lock on its own table or key: "{detail.error}". Other clients need not be affected. Find the
         session that holds the lock on {member}.
+      action: {inspect: clients}
     - if: [detail.reason=agent_only, detail.fault=access]
       step: >-
         Other clients write through {member}, but the {detail.check} check is denied: "{detail.error}". Check its credentials (`basic-auth` or
         `bearer-token-file`, also under `write-check`), and the permissions and limits of their user.
+      action: {inspect: agent}
     - if: [detail.reason=agent_only]
       step: >-
         Other clients write through {member}, but the {detail.check} check fails: "{detail.error}". Check whether a new client can connect,
         from the agent's host and from another.
+      action: {inspect: [clients, connections]}
     - brief: >-
         Try {member} from a client, because the {detail.check} check now fails with "{detail.error}". If clients work, check the agent's
         credentials.
@@ -670,25 +862,34 @@ remedies:
         The {detail.check} check through {member} used to pass, and now fails: "{detail.error}". Clients may be affected too, so test one.
         Then check for expired credentials (`bearer-token-file`, `basic-auth` or `tls`, also under `write-check`), and for
         recent changes to access rules and connection limits.
+      action: {inspect: clients}
+      then: {inspect: [agent, configuration]}
   connections-failing:
     - if: [detail.accepting]
       brief: *unknown-departed-brief
       step: New connections to {member} succeed again. Wait for the condition to clear.
+      action: {inspect: status, of: voters}
     - if: [detail.unanswered]
       brief: Check whether {member} on {host} is at its file descriptor limit (/proc/PID/limits). Otherwise check the firewall.
       step: >-
         New connections to {member} hang, as they do at its file descriptor limit. On {host}, compare `ls /proc/PID/fd | wc -l` with
         /proc/PID/limits. At the limit, close the clients that leak connections (`ss -tn`) or raise LimitNOFILE. Otherwise check the firewall.
+      action: {inspect: [connections, network]}
     - if: [detail.failure=tls]
       step: 'New TLS connections fail: "{detail.error}". Clients may be affected too. {certificate}.'
+      action: {inspect: certificates}
     - if: [detail.failure=dns]
       step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
+      action: {inspect: agent}
     - if: [detail.error]
       brief: Try {member} from a client on another host, because the agent's connections fail with "{detail.error}".
       step: >-
         The agent's new connections to {member} fail: "{detail.error}". Clients may be affected too, so test one from another host. Then check
         its open connections (`ss -s` on {host}), its limits per client and its file descriptor limit (LimitNOFILE).
-    - Check the open connections (`ss -s`) and the file descriptor limit of {member} on {host}. At the limit, close idle connections or raise LimitNOFILE.
+      action: {inspect: clients}
+      then: {inspect: connections}
+    - step: Check the open connections (`ss -s`) and the file descriptor limit of {member} on {host}. At the limit, close idle connections or raise LimitNOFILE.
+      action: {inspect: connections}
 
   # First steps of conditions that have several possible causes. The runbook page and Prometheus alerts show them, and an incident whose cause is unknown.
   member-down.first:
@@ -696,41 +897,111 @@ remedies:
     step: >-
       Check that {member} is running on {host}, then run `curl -m 5 {url}` from the agent's host, with the agent's credentials. A refused
       connection means that nothing listens on that port, and a timeout that it is frozen or cut off.
-  member-not-serving.first: "Read the log of {member}, then check its disk and its network path to the {term:leader}."
-  no-serving-member.first: "Run `quorumwatch status` to see why each {term:member} fails, then check their disks (`df`) and certificates."
-  member-hung.first: "{process-state}."
-  member-booting.first: Check that {member} reaches its peers and has the same {term:cluster} settings as they have.
-  member-degraded.first: "{log:degraded|error|warn}."
-  quorum-lost.first: >-
-    Run `quorumwatch status` to see which {term:members} are down or cut off, and bring them back with their data. Do not restart the
-    running ones.
-  quorum-margin.first: Run `quorumwatch status` to see which {term:member} is down or cut off, and bring it back before any other work.
-  partition.first: &connections >-
-    Check the network between the affected {term:members} in both directions (ping, firewall rules, peer certificates).
-  bond-missing.first: *connections
-  bond-flapping.first: Check for a peer that keeps restarting, and for packet loss between {member} and its peers (`mtr`).
-  leader-absent.first: &election Check that a majority of the {term:members} is running and that they can reach each other.
-  election-fruitless.first: *election
-  leader-multiple.first: Check the network between the {term:members} that report being the {term:leader}.
-  outages-repeated.first: &outages >-
-    Read the logs of the recent {term:leaders} around each outage, and check their hosts for pauses and killed processes (`dmesg -T`).
-  outages-repeated: *outages
-  leader-churn.first: Check the disk latency (`iostat -x 1 5`), CPU load and packet loss of the recent {term:leaders}.
-  history-diverging.first: &history Stop the clients that write, and keep the logs and data of every {term:member} before you restart any.
-  history-rewritten.first: *history
-  member-lagging.first: &lag Check the disk (`iostat -x 1 5`) and CPU load of {member}, and its network path to {leader-name}.
-  catch-up-stuck.first: *lag
-  commit-frozen.first: Check the disk of {leader-name} (`iostat -x 1 5`), and that it reaches a majority of the {term:members}.
-  proposals-failing.first: Check the disk latency of {member} (`iostat -x 1 5`), the free space of its database, and for leader changes.
-  round-stall.first: Check that there is one {term:leader}, that every {term:member} is running and that clients are sending.
-  round-slow.first: Check the CPU load of the {term:members} and the latency between them. A round waits for the slowest.
-  participants-zero.first: &clients Check that the clients are running and can reach the {term:cluster}.
-  clients-missing.first: *clients
-  server-registry-incomplete.first: Check that every {term:member} is running, and that the agent's configuration lists exactly those.
-  watcher-blind.first: Run `quorumwatch check --live FILE` on the agent's host. It shows why each scrape fails.
-  watcher-paused.first: Check the agent's host for CPU throttling, swapping, a suspended virtual machine or a clock step.
-  notifier-failing.first: Run `quorumwatch notify test --config FILE` to see each receiver's response.
-  config-reload-failed.first: Run `quorumwatch check FILE`, correct the error and reload.
-  journal-unwritable.first: Check the free space (`df`) and the permissions of `agent.journal-directory`.
-  guard-bypassed.first: Pause drains and rollouts. Search the API server's log for `failing open`, and check the webhook's token and certificate.
-  member-limit-exceeded.first: Read /health/agent/members to see which clusters are affected.
+    action: {inspect: process}
+    then: {inspect: network}
+  member-not-serving.first:
+    step: "Read the log of {member}, then check its disk and its network path to the {term:leader}."
+    action: {inspect: [log, disk, network]}
+  no-serving-member.first:
+    step: "Run `quorumwatch status` to see why each {term:member} fails, then check their disks (`df`) and certificates."
+    action: {inspect: [status, disk, certificates], of: voters}
+  member-hung.first:
+    step: "{process-state}."
+    action: {inspect: process}
+  member-booting.first:
+    step: Check that {member} reaches its peers and has the same {term:cluster} settings as they have.
+    action: {inspect: [network, configuration]}
+  member-degraded.first:
+    step: "{log:degraded|error|warn}."
+    action: {inspect: log}
+  quorum-lost.first:
+    step: >-
+      Run `quorumwatch status` to see which {term:members} are down or cut off, and bring them back with their data. Do not restart the
+      running ones.
+    action: [{inspect: status, of: voters}, {start: absent}]
+  quorum-margin.first:
+    step: Run `quorumwatch status` to see which {term:member} is down or cut off, and bring it back before any other work.
+    action: [{inspect: status, of: voters}, {start: absent}]
+  partition.first:
+    step: &connections >-
+      Check the network between the affected {term:members} in both directions (ping, firewall rules, peer certificates).
+    action: {inspect: [network, certificates], of: voters}
+  bond-missing.first:
+    step: *connections
+    action: {inspect: [network, certificates], of: voters}
+  bond-flapping.first:
+    step: Check for a peer that keeps restarting, and for packet loss between {member} and its peers (`mtr`).
+    action: {inspect: [process, network], of: voters}
+  leader-absent.first:
+    step: &election Check that a majority of the {term:members} is running and that they can reach each other.
+    action: {inspect: [process, network], of: voters}
+  election-fruitless.first:
+    step: *election
+    action: {inspect: [process, network], of: voters}
+  leader-multiple.first:
+    step: Check the network between the {term:members} that report being the {term:leader}.
+    action: {inspect: network, of: voters}
+  outages-repeated.first:
+    step: &outages >-
+      Read the logs of the recent {term:leaders} around each outage, and check their hosts for pauses and killed processes (`dmesg -T`).
+    action: {inspect: [log, host], of: voters}
+  outages-repeated:
+    step: *outages
+    action: {inspect: [log, host], of: voters}
+  leader-churn.first:
+    step: Check the disk latency (`iostat -x 1 5`), CPU load and packet loss of the recent {term:leaders}.
+    action: {inspect: [disk, cpu, network], of: voters}
+  history-diverging.first:
+    step: &history Stop the clients that write, and keep the logs and data of every {term:member} before you restart any.
+    action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
+  history-rewritten.first:
+    step: *history
+    action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
+  member-lagging.first:
+    step: &lag Check the disk (`iostat -x 1 5`) and CPU load of {member}, and its network path to {leader-name}.
+    action: {inspect: [disk, cpu, network]}
+  catch-up-stuck.first:
+    step: *lag
+    action: {inspect: [disk, cpu, network]}
+  commit-frozen.first:
+    step: Check the disk of {leader-name} (`iostat -x 1 5`), and that it reaches a majority of the {term:members}.
+    action: {inspect: [disk, network], of: leader}
+  proposals-failing.first:
+    step: Check the disk latency of {member} (`iostat -x 1 5`), the free space of its database, and for leader changes.
+    action: {inspect: disk}
+  round-stall.first:
+    step: Check that there is one {term:leader}, that every {term:member} is running and that clients are sending.
+    action: {inspect: [process, clients], of: all}
+  round-slow.first:
+    step: Check the CPU load of the {term:members} and the latency between them. A round waits for the slowest.
+    action: {inspect: [cpu, network], of: voters}
+  participants-zero.first:
+    step: &clients Check that the clients are running and can reach the {term:cluster}.
+    action: {inspect: clients, of: none}
+  clients-missing.first:
+    step: *clients
+    action: {inspect: clients, of: none}
+  server-registry-incomplete.first:
+    step: Check that every {term:member} is running, and that the agent's configuration lists exactly those.
+    action: {inspect: [process, agent], of: voters}
+  watcher-blind.first:
+    step: Run `quorumwatch check --live FILE` on the agent's host. It shows why each scrape fails.
+    action: {inspect: agent}
+  watcher-paused.first:
+    step: Check the agent's host for CPU throttling, swapping, a suspended virtual machine or a clock step.
+    action: {inspect: agent}
+  notifier-failing.first:
+    step: Run `quorumwatch notify test --config FILE` to see each receiver's response.
+    action: {inspect: agent}
+  config-reload-failed.first:
+    step: Run `quorumwatch check FILE`, correct the error and reload.
+    action: {repair: agent}
+  journal-unwritable.first:
+    step: Check the free space (`df`) and the permissions of `agent.journal-directory`.
+    action: {inspect: agent}
+  guard-bypassed.first:
+    step: Pause drains and rollouts. Search the API server's log for `failing open`, and check the webhook's token and certificate.
+    action: {inspect: agent}
+  member-limit-exceeded.first:
+    step: Read /health/agent/members to see which clusters are affected.
+    action: {inspect: agent}

@@ -21,6 +21,7 @@ import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.incident.IncidentLifecycle;
 import io.quorumwatch.incident.Readiness;
 import io.quorumwatch.internal.ErrorBarrier;
@@ -567,7 +568,7 @@ public final class Case {
 
     /** What the runbook says now. */
     Ranking ranking() {
-        return new Ranking(
-                new CauseTracker(file, ErrorBarrier.NONE).causes(file.verdicts().firing(now), Map.of(), now));
+        return new Ranking(new CauseTracker(file, ErrorBarrier.NONE)
+                .causes(file.verdicts().firing(now), Map.of(), DcsHealth.UNKNOWN, now));
     }
 }

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.client.Failure;
+import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.internal.ErrorBarrier;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +90,7 @@ class FirstStepsTest {
     }
 
     private static List<RankedCause> causes(CauseTracker tracker, Case cluster) {
-        return tracker.causes(cluster.file().verdicts().firing(cluster.now()), Map.of(), cluster.now());
+        return tracker.causes(
+                cluster.file().verdicts().firing(cluster.now()), Map.of(), DcsHealth.UNKNOWN, cluster.now());
     }
 }

@@ -150,7 +150,7 @@ class RunbookWorkTest {
     private static String investigation(Case cluster) {
         Step step = UnknownCause.investigation(
                 cluster.file(), cluster.file().verdicts().firing(cluster.now()), cluster.now());
-        return new StepRenderer(cluster.file(), cluster.now()).render(step);
+        return new StepRenderer(cluster.file(), cluster.now()).render(step).text();
     }
 
     // "One or more server bundles missing from ServerRegistry. A committee server failed to self-publish."
