@@ -57,7 +57,9 @@ public record IncidentFact(
         /** The peer took over from the member as the leader. */
         LEADER_CHANGED,
         /** A kind that only a later release knows. */
-        OTHER;
+        OTHER,
+        /** The cluster went down, and has not been seen to serve since. */
+        OUTAGE;
 
         /** Whether it is an event, and not a state. */
         public boolean isChange() {

@@ -11,12 +11,14 @@ import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Link;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.picture.Change;
 import io.quorumwatch.state.picture.Leadership;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;
 import io.quorumwatch.state.picture.Presence.Witness;
 import io.quorumwatch.state.picture.Quorum;
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -60,10 +63,30 @@ final class IncidentFacts {
      */
     List<IncidentFact> select(
             @Nullable Impact impact, boolean agentOverloaded, Instant firstSymptomAt, List<IncidentFact> earlier) {
-        return Stream.concat(
+        return Stream.of(
                         present(impact, agentOverloaded).stream().map(fact -> continued(fact, earlier)),
+                        outage(impact, earlier).stream(),
                         changes(firstSymptomAt, earlier).stream())
+                .flatMap(facts -> facts)
                 .toList();
+    }
+
+    /** An agent that starts during an outage knows its beginning only from the earlier facts. */
+    private Optional<IncidentFact> outage(@Nullable Impact impact, List<IncidentFact> earlier) {
+        Optional<IncidentFact> known =
+                earlier.stream().filter(fact -> fact.kind() == Kind.OUTAGE).findFirst();
+        if (impact == null || impact.service() != Impact.Service.NOT_SERVING) {
+            return known.filter(fact -> impact != null && impact.service() == Impact.Service.UNKNOWN);
+        }
+        List<ServiceTimeline.Period> outages = state.timeline().outages();
+        return outages.isEmpty() || !state.timeline().isDown()
+                ? known
+                : Optional.of(new IncidentFact(
+                        Kind.OUTAGE,
+                        List.of(),
+                        List.of(),
+                        outages.get(outages.size() - 1).from(),
+                        null));
     }
 
     /** A failure keeps its start when the agent restarts, and when another witness changes what the agent concludes from it. */
@@ -72,11 +95,14 @@ final class IncidentFacts {
         if (since == null || (fact.kind() != Kind.REFUSING && fact.kind() != Kind.SILENT)) {
             return fact;
         }
-        return earlier.stream()
-                .filter(known -> known.kind() == fact.kind() && known.members().equals(fact.members()))
-                .filter(known -> known.since() != null && known.since().isBefore(since))
-                .findFirst()
-                .orElse(fact);
+        Instant latest = fact.members().stream()
+                .map(member -> earlier.stream()
+                        .filter(known ->
+                                known.kind() == fact.kind() && known.members().contains(member))
+                        .flatMap(known -> Stream.ofNullable(known.since()))
+                        .reduce(since, Instants::earlier))
+                .reduce(Instant.MIN, Instants::later);
+        return new IncidentFact(fact.kind(), fact.members(), fact.peers(), latest, fact.detail());
     }
 
     private List<IncidentFact> present(@Nullable Impact impact, boolean agentOverloaded) {

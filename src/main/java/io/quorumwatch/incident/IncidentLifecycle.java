@@ -110,6 +110,7 @@ public final class IncidentLifecycle {
         }
         Incident incident = memory.open();
         if (incident != null) {
+            file.restore(incident);
             conditions.restore(incident, now);
             outage.restore(incident);
             timer.restore(incident, memory.at(), now);
@@ -386,7 +387,7 @@ public final class IncidentLifecycle {
 
     /** While nothing can be observed, the facts stay as they were, like the impact. */
     private List<IncidentFact> facts(@Nullable Incident before, @Nullable Impact impact, Instant now) {
-        if (before != null && !ImpactRule.isObservable(file.state(), now)) {
+        if (before != null && (!ImpactRule.isObservable(file.state(), now) || awaitsFirstScrape(before))) {
             return before.facts();
         }
         List<IncidentFact> earlier = before == null ? List.of() : before.facts();
@@ -395,6 +396,15 @@ public final class IncidentLifecycle {
                 () -> new IncidentFacts(file.state(), now)
                         .select(impact, agentOverloaded, timer.startedAt(now), earlier),
                 List::of);
+    }
+
+    /** After a restart, the first member to respond must not erase since when the others have failed. */
+    private boolean awaitsFirstScrape(Incident incident) {
+        return incident.facts().stream()
+                .filter(fact -> !fact.kind().isChange())
+                .flatMap(fact -> fact.members().stream())
+                .map(file::member)
+                .anyMatch(member -> member != null && member.member().metrics() != null && !member.looked());
     }
 
     /** Closes the open incident because the cluster is no longer watched. Returns it, or null if none is open. */

@@ -2,6 +2,8 @@ package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
@@ -25,6 +27,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +70,22 @@ public final class CaseFile {
                     known != null && known.history().equals(member) ? known : new MemberCase(history, member));
         }
         committee = members.values().stream().filter(MemberCase::inCommittee).toList();
+    }
+
+    /** Continues with what an earlier agent saw of the members that have stopped, which this one cannot observe again. */
+    public void restore(Incident incident) {
+        Set<String> stopped = incident.causes().stream()
+                .filter(cause -> cause.proven() && cause.cause().equals("member-stopped"))
+                .flatMap(cause -> cause.subjects().stream())
+                .collect(Collectors.toSet());
+        for (IncidentFact fact : incident.facts()) {
+            if (fact.kind() == IncidentFact.Kind.REFUSING) {
+                fact.members().stream()
+                        .filter(stopped::contains)
+                        .flatMap(name -> Stream.ofNullable(members.get(name)))
+                        .forEach(member -> member.restoreStop(fact.since()));
+            }
+        }
     }
 
     /** Replaces the maintenance windows, which may include those of other clusters. */

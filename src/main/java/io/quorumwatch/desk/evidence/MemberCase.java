@@ -27,14 +27,26 @@ public final class MemberCase {
     private final LastEvents events = new LastEvents();
     private final LogWitness log = new LogWitness();
     private boolean loggedUpBeforeScrape;
+    private boolean seenByEarlierAgent;
+
+    /** Since when an earlier agent saw it refuse connections; null once a scrape has had another result. */
+    private @Nullable Instant refusingSince;
 
     MemberCase(ClusterHistory cluster, MemberHistory history) {
         this.cluster = cluster;
         this.history = history;
     }
 
+    void restoreStop(@Nullable Instant since) {
+        seenByEarlierAgent = true;
+        refusingSince = since;
+    }
+
     /** Relates the log to a scrape that the history already contains. */
     void scraped(MemberReading reading) {
+        if (refusingSince != null && !gone()) {
+            refusingSince = null;
+        }
         loggedUpBeforeScrape |= events.saidUpBefore(reading.askedAt());
         double before = cluster.picture().links().previousReportOf(name()).count();
         double links = links().count();
@@ -143,7 +155,7 @@ public final class MemberCase {
     }
 
     public Outage outage() {
-        return new Outage(history.outage());
+        return new Outage(history.outage(), refusingSince);
     }
 
     /** Whether the latest scrape proved that no process listens. */
@@ -164,7 +176,7 @@ public final class MemberCase {
 
     /** Whether its process had ever run at the latest scrape. A start that was logged later does not explain that scrape. */
     public boolean everStarted() {
-        return page() != null || loggedUpBeforeScrape || (!looked() && events.saidUp());
+        return page() != null || seenByEarlierAgent || loggedUpBeforeScrape || (!looked() && events.saidUp());
     }
 
     /** Whether the current process has responded or logged its start. */

@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 public final class Outage {
 
     private final OutageHistory history;
+    private final @Nullable Instant restoredSince;
 
     public Outage() {
-        this(new OutageHistory());
+        this(new OutageHistory(), null);
     }
 
-    Outage(OutageHistory history) {
+    Outage(OutageHistory history, @Nullable Instant restoredSince) {
+        this.restoredSince = restoredSince;
         this.history = history;
     }
 
@@ -29,6 +31,6 @@ public final class Outage {
 
     /** Since when every scrape has failed in the same way; null while the member responds. */
     public @Nullable Instant failsSoSince() {
-        return history.since();
+        return restoredSince != null ? restoredSince : history.since();
     }
 }
