@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Posts Block Kit messages. Only the agent's own links are markup, so member text cannot mention users or add links. */
+/** Posts Block Kit messages. Only the agent's own links and code spans are markup, so member text cannot mention users or add links. */
 final class SlackIntegration implements Integration {
 
     private static final int MAX_HEADER = 150;
@@ -19,6 +19,11 @@ final class SlackIntegration implements Integration {
 
     /** Stays below Slack's recommended 4,000 characters even if every character is escaped. */
     private static final int MAX_PREVIEW = 500;
+
+    private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]+`");
+
+    /** What Slack could turn into a style, a mention or a link outside a code span. */
+    private static final Pattern MARKUP = Pattern.compile("[*~`@<]|://|\\b_|_\\b|:[a-z_]+:");
 
     /** Slack's error codes, such as {@code channel_is_archived}. */
     private static final Pattern ERROR_CODE = Pattern.compile("[a-z]+(_[a-z]+)+");
@@ -77,8 +82,19 @@ final class SlackIntegration implements Integration {
 
     private static void addSection(List<Object> blocks, String title, String text) {
         if (!text.isEmpty()) {
-            blocks.add(Map.of("type", "section", "text", plain(title + text, MAX_TEXT)));
+            blocks.add(Map.of("type", "section", "text", withCode(title + text)));
         }
+    }
+
+    /** Shows commands as code, unless the rest of the text would be formatted too. */
+    private static Map<String, Object> withCode(String text) {
+        String prose = CODE_SPAN.matcher(text).replaceAll(" ");
+        String escaped = escape(text);
+        boolean safe = !MARKUP.matcher(prose).find()
+                && PlainText.fit(escaped, MAX_TEXT).equals(escaped);
+        return safe && !prose.equals(text)
+                ? Map.of("type", "mrkdwn", "verbatim", true, "text", escaped)
+                : plain(text, MAX_TEXT);
     }
 
     private static void addLink(List<Object> elements, String title, String url) {

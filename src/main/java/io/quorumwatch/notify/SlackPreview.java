@@ -55,6 +55,13 @@ public final class SlackPreview {
         dispatcher.update(incident);
     }
 
+    private static String displayed(JsonObject element) {
+        String text = element.getString("text");
+        return element.getString("type").equals("mrkdwn")
+                ? text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
+                : text;
+    }
+
     private void tick() {
         dispatcher.tick();
         var unused = timers.after(Dispatcher.INTERVAL.toMillis(), this::tick);
@@ -75,7 +82,7 @@ public final class SlackPreview {
                     .getJsonArray("blocks").stream()
                             .map(block -> ((JsonObject) block).getJsonObject("text"))
                             .filter(Objects::nonNull)
-                            .map(text -> text.getString("text"))
+                            .map(SlackPreview::displayed)
                             .toList();
             String title = blocks.get(0).split(": ", 2)[1];
             messages.accept(new Message(title.split(":? ", 2)[0], String.join("\n", blocks)));

@@ -166,6 +166,9 @@ class EmailIT {
                     awaitPost(hooks, "/chat", title).getJsonArray("attachments").getJsonObject(0);
             JsonObject page = awaitPost(hooks, "/pager", title).getJsonObject("payload");
 
+            assertThat(mail.getString("html"))
+                    .contains("<code>quorumwatch explain kv</code>")
+                    .doesNotContain("`");
             assertThat(List.of(slack.getString("title"), slack.getString("fallback"), page.getString("summary")))
                     .allMatch(text -> text.startsWith(title));
             assertThat(List.of(
