@@ -2,6 +2,7 @@ package io.quorumwatch.bus;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Small pieces of English for messages. */
@@ -10,8 +11,12 @@ public final class Prose {
     private static final int MAX_NAMED = 5;
 
     /** Any other first word may be a name, and keeps its capital. */
-    private static final Pattern OPENING =
-            Pattern.compile("^(An?|The|There|All|No|One|Two|Many|Several|Some|Clients|Members|Nodes|Writes) ");
+    private static final Pattern OPENING = Pattern.compile(
+            "^(An?|The|Each|There|All|No|One|Two|Many|Several|Some|Clients|Members|Nodes|Writes|Peer|Message) ");
+
+    /** How a general statement refers to the member that it is about. */
+    private static final Pattern SOME_MEMBER =
+            Pattern.compile("(?<!\\S)(?:a|the|a running) (?:member|node|server)(?='s |$| (?!that ))");
 
     private Prose() {}
 
@@ -41,8 +46,29 @@ public final class Prose {
         return (OPENING.matcher(capitalized).find() ? capitalized : clause) + ".";
     }
 
-    /** Adds the members or links that a general statement is about, unless it names them. */
+    /** Names the members or links that a general statement is about: "a node is sealed" becomes "n1 is sealed". */
     public static String about(String statement, List<String> subjects) {
-        return subjects.stream().allMatch(statement::contains) ? statement : statement + " (" + list(subjects) + ")";
+        if (subjects.stream().allMatch(subject -> mentions(statement, subject))) {
+            return statement;
+        }
+        Matcher member = SOME_MEMBER.matcher(statement);
+        if (!member.find() || subjects.stream().anyMatch(subject -> subject.contains("->"))) {
+            return statement + " (" + list(subjects) + ")";
+        }
+        String before = statement.substring(0, member.start());
+        String after = statement.substring(member.end());
+        if (subjects.size() > 1 && after.startsWith("'s")) {
+            return statement + " (" + list(subjects) + ")";
+        }
+        // The verb is in the singular.
+        boolean each = subjects.size() > 1 && before.isEmpty();
+        return before + (each ? "each of " : "") + list(subjects) + after;
+    }
+
+    /** Whether the text has this name, and not only a longer one that contains it. */
+    public static boolean mentions(String text, String name) {
+        return Pattern.compile("(?<![\\w-])" + Pattern.quote(name) + "(?!-?\\w)")
+                .matcher(text)
+                .find();
     }
 }

@@ -5,6 +5,9 @@ restarts: none
 symptoms:
   connectivity: {conditions: [autopilot-unhealthy]}
 
+headlines:
+  leaders-falling: recent leaders failed before they could commit a write
+
 causes:
   split-brain:
     summary: Two sides accept writes independently, so their data diverges.

@@ -111,5 +111,6 @@ remedies:
     action: {inspect: [process, configuration]}
 
 headlines:
+  cross-safety-violated: the chain of {subjects} {has} marked a block with an invalid message as safe
   message-invalid: a chain {has} executed an invalid cross-chain message
   endpoint-inconsistent: "{subjects} {is} returning outdated blocks"

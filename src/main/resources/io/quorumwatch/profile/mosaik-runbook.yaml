@@ -157,4 +157,6 @@ remedies:
     action: {inspect: [relay, configuration]}
 
 headlines:
-  attestation-expired: the ticket of {subjects} {has} expired
+  universe-discovery-slow: peer discovery {is} failing here and in other committees of the same network
+  attestation-expiring: the attestation ticket of {subjects} {is} about to expire
+  attestation-expired: the attestation ticket of {subjects} {has} expired

@@ -363,6 +363,10 @@ remedies:
     action: {inspect: [configuration, clock, network], of: voters}
 
 headlines:
+  bootstrap-failed: "{subjects} {cannot} load the data at startup"
+  primary-not-replaced: the Primary stepped down, and no new one {is} being elected
+  primary-node-count-stale: the Primary {subjects} {is} using an outdated node count for its quorum
+  primary-election-failed: recent elections of a Primary failed
   object-storage-failing: writes to object storage {are} failing
   object-storage-slow: writes to object storage {are} slow
   object-storage-behind: committed records {are} reaching object storage too slowly

@@ -164,5 +164,6 @@ remedies:
     action: {start: absent}
 
 headlines:
-  broker-paused: the evaluation broker {is} paused
+  leaders-falling: recent leaders failed before they could commit a write
+  broker-paused: job scheduling (the evaluation broker) {is} paused
   jobs-rejected: job registration {is} disabled

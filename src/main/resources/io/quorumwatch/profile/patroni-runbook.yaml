@@ -211,10 +211,11 @@ remedies:
     action: {inspect: configuration}
 
 headlines:
+  split-brain-risk: the former primary {subjects} {is} unreachable, and {is} possibly still accepting writes
   postgres-stopped: PostgreSQL {has} stopped on {subjects}
   timeline-outdated: "{subjects} {is} stuck on an old timeline"
   promotion-stuck: the promotion of {subjects} {is} stuck
-  dcs-unreachable: "{subjects} {cannot} reach the DCS"
+  dcs-unreachable: "{subjects} {cannot} reach the DCS (the store of the leader lock)"
   dcs-unreachable.cluster: Patroni {cannot} reach its DCS
   replica-not-streaming: "{subjects} {is} not streaming from the primary"
   sync-standby-missing: commits {are} waiting for a synchronous standby

@@ -177,6 +177,7 @@ remedies:
     action: [{inspect: status, of: voters}, {start: absent}, {run: unseal, of: voters}]
 
 headlines:
+  node-sealed: "{subjects} {is} sealed"
   metrics-disabled: "{subjects} {is} refusing requests for metrics"
   audit-slow: an audit device of {subjects} {is} slow or blocked
   storage-failing: Vault {cannot} use its storage backend

@@ -257,9 +257,13 @@ remedies:
     action: {inspect: [agent, network]}
 
 headlines:
+  wrong-universe: "{subjects} {is} set up for another network (WrongUniverse)"
+  unexpected-commit: "{subjects} logged a commit or revert that Raft should never make"
+  server-bundle-missing: one server's registration (its bundle) {is} missing
+  client-bundles-not-replicated: the clients' registrations {are} not reaching the servers
   settings-changing: the servers {are} running with different settings
   aggregator-stopped: the aggregator {has} stopped
-  aggregate-missing: no aggregate {is} reaching the committee
+  aggregate-missing: the aggregator's output {is} not reaching the servers
   clients-absent: too few clients {are} taking part in rounds
   participants-dropped: many clients {are} no longer taking part in rounds
   partial-missing: "{subjects} {is} submitting no partials"

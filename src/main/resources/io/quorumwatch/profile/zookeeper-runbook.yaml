@@ -1,5 +1,8 @@
 restarts: none
 
+headlines:
+  connections-rejected: "{subjects} {is} rejecting client connections"
+
 causes:
   split-brain:
     summary: Two sides accept writes independently, so their data diverges.

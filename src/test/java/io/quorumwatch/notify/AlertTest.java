@@ -40,7 +40,7 @@ class AlertTest {
                 .containsExactly("on-call page", "security warning");
         assertThat(alerts.get(0).annotations()).containsEntry("next", "Start m1");
         assertThat(alerts.get(0).annotations().get("summary"))
-                .contains("is down or unreachable (m1)")
+                .contains("m1 is down or unreachable")
                 .doesNotContain("logins");
         assertThat(alerts.get(0).annotations().get("description")).contains("8").doesNotContain("3");
         assertThat(alerts.get(1).annotations())

@@ -16,6 +16,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.testing.Seeds;
+import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,8 +54,8 @@ class NewsTest {
                 .containsExactly(
                         "kv is serving, but m2 stopped. 2 of 3 voters are up, so one more failure would lose quorum.",
                         "kv is down: m1 and m2 stopped. 1 of 3 voters is up, so there is no quorum.",
-                        "kv is serving again, but m2 stopped. 2 of 3 voters are up, so one more failure would lose quorum. kv was down for 3 min 5 s.",
-                        "kv has recovered. It was down for 3 min 5 s, and degraded for 5 min. Cause: m2 stopped.");
+                        "kv is serving again after 3 min 5 s, but m2 stopped. 2 of 3 voters are up, so one more failure would lose quorum.",
+                        "kv has recovered. It was down for 3 min 5 s, and degraded for 5 min. Cause: m2 was unreachable.");
         assertThat(world.slack.news()).containsExactly("kv warning", "kv page", "kv warning", "kv resolved");
         assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv resolved");
         assertThat(world.webhook.last().json().getJsonObject("durations").getLong("down_ms"))
@@ -147,7 +148,7 @@ class NewsTest {
 
         assertThat(summaries())
                 .containsExactly(
-                        "kv is down: the cluster has lost quorum. The cause is not proven. Also, a certificate expires.");
+                        "kv is down: the cluster has lost quorum. Also, a certificate expires. The cause is not proven.");
     }
 
     @Test
@@ -184,6 +185,37 @@ class NewsTest {
             world.advance(300);
             assertThat(world.webhook.news()).isEmpty();
         }
+    }
+
+    @Test
+    void aWarningThatBecomesAPageRepeatsItsStep() {
+        publish(Severity.WARNING, Service.SERVING, "m2");
+        world.advance(200);
+        publish(Severity.PAGE, Service.SERVING, "m2");
+        world.advance(2);
+
+        assertThat(world.slack.last().json().encode()).contains("Updated (page)", "severity rose", "Start it.");
+    }
+
+    @Test
+    void slackShowsCommandsAsCodeAndFormatsNothingElse() {
+        world.diagnose("kv", Trouble.cause("disk-slow", "Run `df <!here> && ls`."), Trouble.OUTAGE);
+        world.advance(2);
+        assertThat(slackStep())
+                .isEqualTo(JsonObject.of(
+                        "type", "mrkdwn", "verbatim", true, "text", "Next: Run `df &lt;!here&gt; &amp;&amp; ls`."));
+
+        world.diagnose("kv", Trouble.cause("disk-full", "It says *urgent* @here. Run `df`."), Trouble.OUTAGE);
+        world.advance(40);
+        assertThat(slackStep().getString("type")).isEqualTo("plain_text");
+    }
+
+    private JsonObject slackStep() {
+        return world.slack.last().json().getJsonArray("blocks").stream()
+                .map(block -> ((JsonObject) block).getJsonObject("text"))
+                .filter(text -> text != null && text.getString("text").startsWith("Next: "))
+                .findFirst()
+                .orElseThrow();
     }
 
     private List<String> summaries() {

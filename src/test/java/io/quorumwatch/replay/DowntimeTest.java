@@ -46,15 +46,15 @@ class DowntimeTest {
         run(40);
 
         assertThat(text())
-                .startsWith("star is serving again, but ")
-                .contains("The leader changed from m1 to " + cluster.leader.name + " at 00:00:", "star was down for ");
+                .startsWith("star is serving again after ")
+                .contains("The leader changed from m1 to " + cluster.leader.name + " (seen at 00:00:");
     }
 
     @Test
     void aPowerCutIsStatedAsUnseenTime() {
         cluster.members.forEach(member -> member.fault = Fault.FROZEN);
         run(75);
-        assertThat(text()).startsWith("star may not be serving: the agent cannot see m1, m2 and m3");
+        assertThat(text()).startsWith("star may not be serving: m1, m2 and m3 do not respond to the agent");
         repair();
         run(60);
 
@@ -81,7 +81,7 @@ class DowntimeTest {
                 .extracting(IncidentCondition::firing, IncidentCondition::severity)
                 .containsExactly(tuple(true, Severity.WARNING));
         assertThat(latest().durations().downMs()).isCloseTo(leaderlessSeconds * 1000L, within(5000L));
-        assertThat(text()).contains("star was down 3 times, for ");
+        assertThat(text()).contains("(3 outages, ");
 
         run(700);
         assertThat(latest().resolved()).isTrue();

@@ -45,9 +45,13 @@ final class Headlines {
         boolean plural = aboutSubjects && subjects.size() > 1;
         String text = phase == Phase.PRESENT ? inPresent(template, plural) : inPast(template, plural);
         if (phase == Phase.AWAITING_SERVICE) {
-            text += aboutSubjects
-                    ? inPresent(" and {is} not back in service yet", plural)
-                    : ", and recovery is not complete";
+            // A member that does not respond may be back without the agent seeing it.
+            boolean seen = subjects.stream()
+                    .map(file::member)
+                    .allMatch(member ->
+                            member == null || !member.presence().isSilent() || ProcessFacts.respondsWithError(member));
+            String since = seen ? " and {is} not back in service yet" : " and {has} not been seen serving since";
+            text += aboutSubjects ? inPresent(since, plural) : ", and recovery is not complete";
         }
         return file.plan().text().render(text, null).replace(SUBJECTS, Prose.list(subjects));
     }

@@ -54,11 +54,11 @@ record ImpactText(Impact impact, ServiceNeeds.Kind needs) {
         return switch (reason) {
             case DOWN -> they + "down";
             case STARTING -> they + "still starting";
-            case CUT_OFF -> they + "cut off";
+            case CUT_OFF -> they + "cut off from the others";
             case NO_LEADER -> they + "without a leader";
-            case STALLED -> they + "making no progress";
-            case LAGGING -> they + "lagging";
-            case UNHEALTHY, LEARNER -> they + "not serving clients";
+            case STALLED -> they + "stuck and applying no new writes";
+            case LAGGING -> they + "lagging behind";
+            case UNHEALTHY, LEARNER -> they + "failing health checks";
             case UNKNOWN -> "the agent cannot see " + Prose.list(names);
         };
     }

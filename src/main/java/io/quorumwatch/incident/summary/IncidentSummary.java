@@ -8,7 +8,6 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.RankedCause;
-import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ServiceNeeds;
@@ -17,7 +16,7 @@ import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.internal.ErrorBarrier;
-import java.util.ArrayList;
+import io.quorumwatch.state.Serving;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -28,17 +27,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An incident as a colleague would report it: the impact, what differs from a healthy cluster, and what has changed. Only a proven cause is
- * named as the cause. All texts come from one snapshot of the incident.
+ * Decides what one snapshot of an incident allows to be stated. Only a proven cause is named as the cause.
  *
  * @param plan null if the cluster is no longer configured
  */
 public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
-
-    private static final String NOT_PROVEN = "The cause is not proven.";
-
-    /** The reader was just woken, so further observations are left to the incident page. */
-    private static final int MAX_OBSERVATIONS = 3;
 
     /** The impact and the facts state these as they are now, whereas a condition starts late and ends late. */
     private static final Set<String> STATED_BY_FACTS = Stream.of(
@@ -58,10 +51,9 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     private static final Set<String> OF_HISTORY =
             Set.of(Condition.HISTORY_REWRITTEN.key(), Condition.HISTORY_DIVERGING.key());
 
-    /** Returns the headline and the sentences that complete it. */
+    /** Returns the message's title and facts, followed by the detail that it has no room for. */
     public String text() {
-        Stream<String> sentences = incident.resolved() ? resolution() : report();
-        return sentences.filter(sentence -> !sentence.isEmpty()).collect(Collectors.joining(" "));
+        return new MessageComposer(this).inFull();
     }
 
     /** Returns the incident with its {@link #text}, or without one if that throws. */
@@ -117,69 +109,45 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                 .collect(Collectors.joining("; "));
     }
 
-    private Stream<String> report() {
-        FactText facts = facts();
-        RankedCause first = cause();
-        boolean leads = leadsWithCause();
-        List<String> faults = new ArrayList<>(observations());
-        if (leads) {
-            faults.add(0, Objects.requireNonNull(first.headline()));
-        }
-        leadingSymptom()
-                .ifPresent(key -> faults.add(
-                        isOfUnlinkedMember(key) ? Math.min(1, faults.size()) : 0, describe(key, symptoms())));
-        String others = stated().stream()
-                .filter(cause -> !leads || !cause.equals(first))
-                .map(RankedCause::headline)
-                .distinct()
-                .collect(Collectors.joining("; "));
-        boolean proven = leads && first.proven();
-        boolean over = faults.isEmpty() && others.isEmpty() && service() == Service.SERVING;
-        return Stream.of(
-                        Stream.of(
-                                facts.has(Kind.AGENT_OVERLOADED)
-                                        ? "The agent is short of CPU, which can make its requests time out."
-                                        : "",
-                                headline(faults.isEmpty() ? "" : faults.get(0))),
-                        faults.stream().skip(1).map(Prose::sentence),
-                        Stream.of(
-                                Prose.sentence(facts.error()),
-                                quorum(),
-                                Prose.sentence(proven || over ? "" : facts.soleLeader()),
-                                Prose.sentence(proven || over ? "" : facts.restarts()),
-                                Prose.sentence(facts.failovers()),
-                                pastOutage(),
-                                over ? past() : leads || explainsItself() ? "" : NOT_PROVEN,
-                                guess().map(guess -> "A guess: " + guess.headline() + ".")
-                                        .orElse(""),
-                                others.isEmpty() ? "" : "Also, " + others + "."))
-                .flatMap(sentences -> sentences);
-    }
-
-    private String headline(String fault) {
-        String cluster = incident.watched();
-        String because = fault.isEmpty() ? "." : ": " + fault + ".";
-        if (incident.impact() == null) {
-            return cluster + because;
-        }
-        String serving = cluster + (durations().downMs() == 0 ? " is serving" : " is serving again");
-        return switch (service()) {
-            case SERVING -> serving + (fault.isEmpty() ? "." : ", but " + fault + ".");
-            case NOT_SERVING -> cluster + " is down" + because;
-            case DATA_AT_RISK -> cluster + " may serve wrong data" + because;
-            case UNKNOWN -> cluster + " may not be serving" + because;
-        };
-    }
-
     /** The present causes that may be stated as facts: those that are proven, or only put a condition into words. */
     List<RankedCause> stated() {
         return Stream.concat(Stream.of(cause()), causes().stream())
                 .distinct()
                 .filter(cause -> cause.headline() != null && !cause.recovered() && !cause.guessed())
+                .filter(cause -> !isOutOfSight(cause))
                 .toList();
     }
 
-    private boolean leadsWithCause() {
+    /** A member that has stopped may be back by now, if the agent has lost sight of every member since. */
+    private boolean isOutOfSight(RankedCause cause) {
+        return cause.cause().equals(Cause.MEMBER_STOPPED)
+                && service() == Service.UNKNOWN
+                && plan != null
+                && facts().members(Kind.SILENT).size() == plan.members().size();
+    }
+
+    /** Whether the fault itself is no longer observed, and its member only does not serve yet. */
+    boolean isAftermath(RankedCause cause) {
+        Impact impact = incident.impact();
+        if (cause.cause().equals(Cause.MEMBER_STOPPED)) {
+            Set<String> absent = Set.of(Serving.Reason.DOWN.word(), Serving.Reason.UNKNOWN.word());
+            return impact != null
+                    && !cause.subjects().isEmpty()
+                    && cause.subjects().stream()
+                            .map(impact.members()::get)
+                            .allMatch(reason -> reason != null && !absent.contains(reason));
+        }
+        List<IncidentCondition> proofs = incident.conditions().stream()
+                .filter(each -> isShownBy(cause, each.condition()))
+                .filter(each -> each.subject() == null
+                        || cause.subjects().isEmpty()
+                        || cause.subjects().contains(each.subject()))
+                .toList();
+        return !proofs.isEmpty()
+                && proofs.stream().noneMatch(each -> symptoms().contains(each) || threatensData(each.condition()));
+    }
+
+    boolean leadsWithCause() {
         return stated().contains(cause()) && mayExplainImpact(cause());
     }
 
@@ -213,25 +181,10 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                 || plan.availability(condition) != Availability.AFFECTED;
     }
 
-    /** What differs from a healthy cluster, except for the members that a stated cause is about. */
-    private List<String> observations() {
-        FactText facts = facts();
-        Set<String> explained =
-                stated().stream().flatMap(cause -> cause.subjects().stream()).collect(Collectors.toSet());
-        Set<String> named =
-                Stream.concat(explained.stream(), facts.members().stream()).collect(Collectors.toSet());
-        Impact impact = incident.impact();
-        return Stream.of(
-                        facts.nodes(),
-                        facts.absences(explained),
-                        facts.links(explained),
-                        Stream.of(
-                                impact == null ? "" : impactText(impact).members(named),
-                                voters().isEmpty() || service() == Service.SERVING ? facts.leadership() : ""))
-                .flatMap(clauses -> clauses)
-                .filter(clause -> !clause.isEmpty())
-                .limit(MAX_OBSERVATIONS)
-                .toList();
+    private boolean hasObservations() {
+        return !new Observations(this).unexplained().isEmpty()
+                || ((voters().isEmpty() || service() == Service.SERVING)
+                        && !facts().leadership().isEmpty());
     }
 
     /** The condition in the headline: one that pages, or the most severe one if there is nothing else to say. */
@@ -239,7 +192,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         if (leadsWithCause()) {
             return Optional.empty();
         }
-        boolean alone = observations().isEmpty();
+        boolean alone = !hasObservations();
         return Stream.concat(
                         unstatedSymptoms()
                                 .filter(each -> alone || each.severity().pages()),
@@ -294,16 +247,9 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         return impact == null ? "" : impactText(impact).quorum();
     }
 
-    /** The agent's own incidents have no impact, and their conditions are their causes. */
-    private boolean explainsItself() {
-        return incident.impact() == null
-                && !cause().guessed()
-                && !cause().cause().equals(RankedCause.UNKNOWN);
-    }
-
     /** The best guess, unless a proven cause leads and leaves no observation to explain. */
     Optional<RankedCause> guess() {
-        return leadsWithCause() && cause().proven() && observations().isEmpty()
+        return leadsWithCause() && cause().proven() && !hasObservations()
                 ? Optional.empty()
                 : causes().stream()
                         .filter(cause -> cause.guessed() && !cause.recovered() && cause.headline() != null)
@@ -314,10 +260,11 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     String past() {
         RankedCause first = cause();
         if (!first.proven() || first.headline() == null) {
-            return durations().downMs() > 0 ? NOT_PROVEN : pastSymptom();
+            return pastSymptom();
         }
         // The headline of a cause that is a condition may have no past tense.
-        return (first.explains().contains(first.cause()) ? "The alert was: " : "Earlier, ") + first.headline() + ".";
+        return (first.explains().contains(first.cause()) ? "The alert was: " : "Earlier, ")
+                + new Observations(this).headline(first) + ".";
     }
 
     private String pastSymptom() {
@@ -326,30 +273,6 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                 .min(Comparator.comparing(Condition.CLUSTER_NOT_READY.key()::equals))
                 .map(key -> "The alert was: " + describe(key, incident.conditions()) + ".")
                 .orElse("");
-    }
-
-    private String pastOutage() {
-        return incident.impact() != null && (service() == Service.SERVING || incident.flapping())
-                ? durations().describeOutages(incident.watched())
-                : "";
-    }
-
-    private Stream<String> resolution() {
-        if (incident.resolution() == Resolution.REMOVED) {
-            return Stream.of(incident.watched() + " is no longer monitored.");
-        }
-        String cause = provenCause();
-        String about = pastFault();
-        if (incident.resolution() == null) {
-            return Stream.of("This alert for " + incident.watched() + " has ended.", about);
-        }
-        Durations durations = incident.durations();
-        return Stream.of(
-                incident.watched() + " has recovered.",
-                durations == null ? "" : durations.describe(),
-                about,
-                Prose.sentence(cause.isEmpty() ? facts().restarts() : ""),
-                Prose.sentence(facts().failovers()));
     }
 
     /** What a resolved incident was about. */
@@ -364,7 +287,8 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                         && each.proven()
                         && !each.alternative()
                         && each.cause().equals(first.cause()))
-                .flatMap(each -> Stream.ofNullable(each.headline()))
+                .filter(each -> each.headline() != null)
+                .map(new Observations(this)::headline)
                 .distinct()
                 .collect(Collectors.joining(", and "));
     }

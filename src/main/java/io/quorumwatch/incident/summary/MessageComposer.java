@@ -11,17 +11,19 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.incident.diagnosis.Cause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Selects from an incident what the reader needs for the next action. It leaves out whole sentences, and never cuts one. Pure. */
 public final class MessageComposer {
 
-    /** As guesses, these only repeat that a member or a link does not respond. */
+    /** As guesses, these only repeat what the title says of a member, a link or the leader. */
     private static final Set<String> RESTATEMENTS = Set.of(
             Cause.MEMBER_STOPPED,
             Cause.MEMBER_FROZEN,
@@ -30,6 +32,9 @@ public final class MessageComposer {
             Cause.NETWORK_PARTITION,
             Cause.LINK_CUT,
             Cause.LINK_ONE_WAY,
+            Cause.MEMBER_RESTARTED,
+            Condition.SYNC_BEHIND.key(),
+            "election-unsettled",
             "client-requests-failing");
 
     private static final Duration STILL_ON_SCREEN = Duration.ofMinutes(5);
@@ -48,31 +53,71 @@ public final class MessageComposer {
 
     /** Returns the message. The note is the notifier's own sentence about the alert, and may be empty. */
     public Message compose(String note) {
-        return incident.resolved() ? resolution(note) : report(note);
+        return incident.resolved() ? resolution(note) : report(note, false);
+    }
+
+    /** The message's title and all facts, without a limit on their number. */
+    String inFull() {
+        FactText seen = summary.facts();
+        List<String> sentences = new ArrayList<>();
+        if (incident.resolved()) {
+            Message message = resolution("");
+            sentences.add(message.title() + ".");
+            sentences.add(
+                    incident.resolution() == Resolution.RECOVERED && incident.durations() != null
+                            ? summary.durations().describe()
+                            : "");
+            sentences.add(incident.resolution() == Resolution.REMOVED ? "" : pastFaults());
+        } else {
+            sentences.add(title(impact(true), mainFault()) + ".");
+            sentences.add(also(otherFaults()));
+            sentences.addAll(context(""));
+            Stream.concat(observations.unexplained().stream(), Stream.of(seen.error(), seen.failure()))
+                    .filter(clause -> !clause.equals(mainFault()))
+                    .map(Prose::sentence)
+                    .forEach(sentences::add);
+            // The agent's own incidents have no impact, and their conditions are their causes.
+            boolean ownCause = incident.impact() == null
+                    && !urgent.guessed()
+                    && !urgent.cause().equals(RankedCause.UNKNOWN);
+            sentences.add(
+                    ownCause || summary.leadsWithCause() || mainFault().isEmpty() ? "" : "The cause is not proven.");
+            summary.guess().map(MessageComposer::asGuess).ifPresent(sentences::add);
+        }
+        sentences.add(summary.cause().proven() ? "" : Prose.sentence(seen.restarts()));
+        sentences.add(Prose.sentence(seen.failovers()));
+        return sentences.stream().filter(each -> !each.isEmpty()).distinct().collect(Collectors.joining(" "));
     }
 
     /**
      * Returns the message without what the reader has from the previous one. A threat to data is always repeated, and so is a step that
-     * fences, or whose message may have scrolled away.
+     * fences, that is more urgent now, or whose message may have scrolled away.
      *
      * @param standsAlone whether it starts a thread, and so must leave out nothing
      */
     public Message composeUpdate(String note, Incident previous, boolean standsAlone) {
-        Message message = compose(note);
-        Message earlier = new MessageComposer(new IncidentSummary(previous, summary.plan())).compose("");
+        if (incident.resolved()) {
+            return resolution(note);
+        }
+        IncidentSummary before = new IncidentSummary(previous, summary.plan());
+        Message message = report(note, before.service() != Service.SERVING);
+        Message earlier = new MessageComposer(before).compose(previous.flapping() ? note : "");
         int rise = incident.severity().compareTo(previous.severity());
-        if (incident.resolved() || (message.equals(earlier) && rise == 0)) {
+        if (message.equals(earlier) && rise == 0) {
             return message;
         }
+        boolean whole = standsAlone || rise > 0;
         List<String> kept = dataConditions().findAny().isPresent() || !hasRoomForFault() ? essentialFacts() : List.of();
         List<String> facts = new ArrayList<>(message.facts());
         facts.removeIf(fact -> !standsAlone && earlier.facts().contains(fact) && !kept.contains(fact));
+        facts.removeIf(fact -> fact.equals(pastOutage())
+                && before.durations().outages() == summary.durations().outages());
         if (rise != 0 && message.title().equals(earlier.title())) {
             facts.add("The severity " + (rise > 0 ? "rose" : "fell") + " from "
                     + previous.severity().word() + ", and the incident has been open since "
                     + summary.facts().time(incident.openedAt()) + ".");
         }
-        boolean known = !standsAlone
+        boolean known = !whole
                 && message.step().equals(earlier.step())
                 && !new StepChoice(summary).fences(urgent)
                 && incident.at().isBefore(previous.at().plus(STILL_ON_SCREEN));
@@ -110,7 +155,12 @@ public final class MessageComposer {
                 .limit(1)
                 .map(each -> summary.describe(each.condition(), summary.symptoms()));
         String main = mainFault();
-        return Stream.of(losses, stated.stream().map(observations::headline), unexplained)
+        return Stream.of(
+                        losses,
+                        stated.stream()
+                                .filter(cause -> !summary.isAftermath(cause))
+                                .map(observations::headline),
+                        unexplained)
                 .flatMap(clauses -> clauses)
                 .filter(clause -> !clause.equals(main))
                 .distinct()
@@ -125,17 +175,22 @@ public final class MessageComposer {
                 .distinct();
     }
 
-    private String title(String fault) {
+    private String title(String impact, String fault) {
         boolean serving = incident.impact() != null && summary.service() == Service.SERVING;
-        return fault.isEmpty() ? impact() : impact() + (serving ? ", but " : ": ") + fault;
+        if (fault.isEmpty()) {
+            return serving && summary.durations().downMs() == 0 && otherFaults().isEmpty()
+                    ? impact + " and shows no fault now"
+                    : impact;
+        }
+        return impact + (serving ? ", but " : ": ") + fault;
     }
 
     private boolean hasRoomForFault() {
-        int mostBytes = title(mainFault())
-                .chars()
-                .map(character -> character < 0x80 ? 1 : 3)
-                .sum();
-        return mostBytes <= Message.MAX_TITLE_BYTES;
+        return fits(title(state(), mainFault()));
+    }
+
+    private static boolean fits(String title) {
+        return title.chars().map(character -> character < 0x80 ? 1 : 3).sum() <= Message.MAX_TITLE_BYTES;
     }
 
     /** The faults that the title has no room for. */
@@ -143,60 +198,90 @@ public final class MessageComposer {
         return List.of(hasRoomForFault() ? "" : Prose.sentence(mainFault()), also(otherFaults()));
     }
 
-    private Message report(String note) {
-        String fault = mainFault();
-        String title = title(hasRoomForFault() ? fault : summary.service() == Service.SERVING ? "it has a fault" : "");
+    /** Only a reader who was told of the outage reads "serving again" beside a fault. For any other, the two would contradict each other. */
+    private Message report(String note, boolean knowsOfOutage) {
+        String fault = hasRoomForFault() ? mainFault() : summary.service() == Service.SERVING ? "it has a fault" : "";
+        String detailed = impact(knowsOfOutage || fault.isEmpty());
+        String impact = fits(title(detailed, fault)) ? detailed : state();
         List<String> facts = new ArrayList<>(essentialFacts());
         if (incident.impact() == null) {
             // The agent's own incidents have no facts, and nothing else shows their errors.
             facts.add(urgent.guessed() ? "" : String.join("; ", urgent.supporting()));
         }
-        facts.addAll(context(fault, note));
+        facts.addAll(context(note));
+        facts.add(impact.equals(state()) ? pastOutage() : "");
         String label = step().equals(summary.nextSteps()) ? "Details" : "Full procedure";
         String details = label + ": `quorumwatch explain " + incident.watched() + "`";
-        return new Message(title, facts, step(), incident.impact() == null ? "" : details);
+        WatchPlan plan = summary.plan();
+        String step = plan == null ? step() : MemberHosts.addTo(step(), plan.members());
+        return new Message(title(impact, fault), facts, step, incident.impact() == null ? "" : details);
     }
 
-    /** The sentences that may fill the remaining room, the most useful first. */
-    private List<String> context(String fault, String note) {
+    /** The sentences that may fill the remaining room, the most useful first. What merely follows from a known cause is left out. */
+    private List<String> context(String note) {
         FactText seen = summary.facts();
+        String fault = mainFault();
         boolean serving = summary.service() == Service.SERVING;
-        String quorum = summary.quorum();
-        String leadership = seen.has(Kind.COMMITTING) && !summary.stated().isEmpty() ? "" : seen.leadership();
-        boolean leadershipMatters = (quorum.isEmpty() || serving) && !leadership.isEmpty();
+        boolean explained = titleNamesCause() && !urgent.cause().equals(Condition.CLUSTER_NOT_READY.key());
+        boolean ownError = urgent.subjects().equals(seen.members(Kind.ERROR));
+        boolean leadershipMatters = (summary.quorum().isEmpty() || serving)
+                && !seen.leadership().equals(fault)
+                && (!explained || seen.has(Kind.NO_LEADER) || new StepChoice(summary).fences(urgent));
         return List.of(
                 seen.has(Kind.AGENT_OVERLOADED)
                         ? "The agent is short of CPU, which can make its requests time out."
                         : "",
                 fault.isEmpty() && serving ? summary.past() : "",
-                Prose.sentence(seen.error()),
-                quorum,
-                observations.unexplained().stream()
-                        .filter(clause -> !clause.equals(fault))
-                        .findFirst()
-                        .map(Prose::sentence)
-                        .orElse(""),
-                urgent.guessed()
-                                && !urgent.recovered()
-                                && urgent.headline() != null
-                                && !RESTATEMENTS.contains(urgent.cause())
-                        ? "A guess: " + urgent.headline() + "."
-                        : "",
+                !explained || ownError ? Prose.sentence(seen.error()) : "",
+                summary.quorum(),
+                (explained ? observations.independent() : observations.unexplained())
+                        .stream()
+                                .filter(clause -> !clause.equals(fault))
+                                .findFirst()
+                                .map(Prose::sentence)
+                                .orElse(""),
+                asGuess(urgent),
                 summary.durations().outages() > 1 ? "" : note,
-                leadership.equals(fault) ? "" : leadershipMatters ? Prose.sentence(leadership) : outageStart());
+                leadershipMatters ? Prose.sentence(seen.leadership()) : "",
+                outageStart());
     }
 
-    /** The durations survive a restart of the agent, and include the election that health allows for. */
-    private String outageStart() {
-        Durations durations = summary.durations();
-        return summary.service() == Service.NOT_SERVING && durations.outages() == 1 && durations.unseenMs() == 0
-                ? "The outage began at " + summary.facts().time(incident.at().minusMillis(durations.downMs())) + "."
+    private static String asGuess(RankedCause cause) {
+        return cause.guessed()
+                        && !cause.recovered()
+                        && cause.headline() != null
+                        && !RESTATEMENTS.contains(cause.cause())
+                ? "A guess: " + cause.headline() + "."
                 : "";
+    }
+
+    private String outageStart() {
+        String time = summary.facts().outageStart();
+        if (time.isEmpty()) {
+            return "";
+        }
+        return summary.service() == Service.NOT_SERVING
+                ? (summary.durations().outages() > 1 ? "This" : "The") + " outage began at " + time + "."
+                : "It went down at " + time + ", and has not been seen serving since.";
+    }
+
+    private String pastOutage() {
+        Durations durations = summary.durations();
+        if (durations.outages() > 1) {
+            return durations.describeOutages(incident.watched());
+        }
+        return summary.service() == Service.SERVING && durations.downMs() > 0
+                ? "Earlier, " + durations.describeOutages(incident.watched())
+                : "";
+    }
+
+    private boolean titleNamesCause() {
+        return summary.stated().contains(urgent) && summary.mayExplainImpact(urgent);
     }
 
     /** The cause that the step is about if it is known, and otherwise what is seen. */
     private String mainFault() {
-        if (summary.stated().contains(urgent) && summary.mayExplainImpact(urgent)) {
+        if (titleNamesCause()) {
             return observations.headline(urgent);
         }
         return summary.leadingSymptom()
@@ -213,29 +298,31 @@ public final class MessageComposer {
                 && !observations.unexplained().isEmpty();
     }
 
-    private String impact() {
+    private String state() {
         if (incident.impact() == null) {
             return incident.watched();
         }
-        String repeated = summary.durations().outages() > 1 ? " (" + outages() + ")" : "";
         return incident.watched()
                 + switch (summary.service()) {
-                    case SERVING ->
-                        summary.durations().downMs() == 0 ? " is serving" : " is serving again" + downtime();
-                    case NOT_SERVING -> " is down" + repeated;
+                    case SERVING -> " is serving";
+                    case NOT_SERVING -> " is down";
                     case DATA_AT_RISK -> " may serve wrong data";
-                    case UNKNOWN -> " may not be serving" + repeated;
+                    case UNKNOWN -> " may not be serving";
                 };
     }
 
-    private String downtime() {
+    /** The state with the downtime so far. */
+    private String impact(boolean withRecovery) {
         Durations durations = summary.durations();
-        return durations.outages() > 1 ? " (" + outages() + ")" : " after " + Durations.format(durations.downMs());
-    }
-
-    private String outages() {
-        Durations durations = summary.durations();
-        return durations.outages() + " outages, " + Durations.format(durations.downMs()) + " in total";
+        String downtime = Durations.format(durations.downMs());
+        if (incident.impact() == null || durations.downMs() == 0 || summary.service() == Service.DATA_AT_RISK) {
+            return state();
+        }
+        boolean again = withRecovery && summary.service() == Service.SERVING;
+        if (durations.outages() > 1) {
+            return state() + (again ? " again (" : " (") + durations.outages() + " outages, " + downtime + " in total)";
+        }
+        return again ? state() + " again after " + downtime : state();
     }
 
     private Message resolution(String note) {
@@ -243,6 +330,17 @@ public final class MessageComposer {
         if (incident.resolution() == Resolution.REMOVED) {
             return new Message(cluster + " is no longer monitored", List.of(note), "", "");
         }
+        if (incident.resolution() == null) {
+            return new Message(cluster + ": this alert has ended", List.of(note, pastFaults()), "", "");
+        }
+        return new Message(
+                cluster + " has recovered",
+                List.of(summary.durations().describeOutages("It"), pastFaults(), note),
+                "",
+                "");
+    }
+
+    private String pastFaults() {
         RankedCause first = incident.firstCause();
         List<String> losses = incident.conditions().stream()
                 .map(IncidentCondition::condition)
@@ -252,13 +350,7 @@ public final class MessageComposer {
                 .map(key -> summary.describe(key, incident.conditions()))
                 .filter(loss -> !summary.pastFault().contains(loss))
                 .toList();
-        String fault =
-                summary.pastFault() + (losses.isEmpty() ? "" : " It also reported: " + String.join("; ", losses) + ".");
-        if (incident.resolution() == null) {
-            return new Message(cluster + ": this alert has ended", List.of(note, fault), "", "");
-        }
-        return new Message(
-                cluster + " has recovered", List.of(summary.durations().describeOutages("It"), fault, note), "", "");
+        return summary.pastFault() + (losses.isEmpty() ? "" : " It also reported: " + String.join("; ", losses) + ".");
     }
 
     private static String also(List<String> faults) {

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What is seen of the members, as clauses for a message: one for all members in the same state, without times or quoted errors. */
@@ -20,17 +21,34 @@ record Observations(IncidentSummary summary) {
     /** A closed port alone does not show that a process has stopped, because a firewall or another listen address looks the same. */
     String headline(RankedCause cause) {
         List<String> subjects = cause.subjects();
-        boolean unwitnessed = cause.cause().equals(Cause.MEMBER_STOPPED)
-                && !subjects.isEmpty()
-                && members(Kind.REFUSING).containsAll(subjects)
-                && !members(Kind.LOST_BY_PEERS).containsAll(subjects);
-        return unwitnessed ? refusing(subjects) : Objects.requireNonNull(cause.headline());
+        if (cause.cause().equals(Cause.MEMBER_STOPPED) && !subjects.isEmpty()) {
+            if ((cause.recovered() || summary.incident().resolved())
+                    && !members(Kind.RESTARTED).containsAll(subjects)) {
+                return clause(subjects, " was", " were") + " unreachable";
+            }
+            if (members(Kind.REFUSING).containsAll(subjects)
+                    && !members(Kind.LOST_BY_PEERS).containsAll(subjects)) {
+                return refusing(subjects);
+            }
+        }
+        return Objects.requireNonNull(cause.headline());
     }
 
-    /** What differs from a healthy cluster, except for the members that a stated cause is about. */
-    List<String> unexplained() {
-        Set<String> named = new HashSet<>();
-        summary.stated().stream().filter(summary::mayExplainImpact).forEach(cause -> named.addAll(cause.subjects()));
+    /** What a stated cause cannot have led to: the absence of other members, and in an outage their links. */
+    List<String> independent() {
+        Set<String> named = explained();
+        boolean aboutMembers = !named.isEmpty();
+        List<String> clauses = absences(named);
+        clauses.add(
+                aboutMembers
+                                && summary.service() == Impact.Service.NOT_SERVING
+                                && summary.quorum().isEmpty()
+                        ? links(named)
+                        : "");
+        return clauses.stream().filter(clause -> !clause.isEmpty()).toList();
+    }
+
+    private List<String> absences(Set<String> named) {
         List<String> clauses = new ArrayList<>(summary.facts().nodes().toList());
         named.addAll(members(Kind.NODE_DELETED));
         named.addAll(members(Kind.NODE_NOT_READY));
@@ -39,6 +57,20 @@ record Observations(IncidentSummary summary) {
         clauses.add(clause(take(Kind.SILENT, named), " does not respond to the agent", " do not respond to the agent"));
         clauses.add(
                 clause(take(Kind.SCRAPE_FAILING, named), " fails the agent's scrapes", " fail the agent's scrapes"));
+
+        return clauses;
+    }
+
+    private Set<String> explained() {
+        Set<String> named = new HashSet<>();
+        summary.stated().stream().filter(summary::mayExplainImpact).forEach(cause -> named.addAll(cause.subjects()));
+        return named;
+    }
+
+    /** What differs from a healthy cluster, except for the members that a stated cause is about. */
+    List<String> unexplained() {
+        Set<String> named = explained();
+        List<String> clauses = absences(named);
         clauses.add(links(named));
         Impact impact = summary.incident().impact();
         if (impact != null && impact.service() == Impact.Service.NOT_SERVING) {
@@ -54,7 +86,8 @@ record Observations(IncidentSummary summary) {
     }
 
     private String links(Set<String> named) {
-        List<IncidentFact> links = facts(Kind.LINK_DOWN)
+        List<IncidentFact> links = summary.facts()
+                .facts(Set.of(Kind.LINK_DOWN))
                 .filter(link -> !named.containsAll(link.members()) && !named.containsAll(link.peers()))
                 .toList();
         if (links.isEmpty()) {
@@ -64,6 +97,10 @@ record Observations(IncidentSummary summary) {
                 links.stream().flatMap(link -> link.members().stream()).toList();
         List<String> to = links.get(0).peers();
         named.addAll(from);
+        if (to.size() == 1) {
+            // The state of the other end follows from the same link.
+            named.addAll(to);
+        }
         if (links.stream().allMatch(link -> link.peers().equals(to))) {
             return clause(from, " has", " have") + " no working connection to " + Prose.list(to);
         }
@@ -71,7 +108,17 @@ record Observations(IncidentSummary summary) {
                 .distinct()
                 .sorted()
                 .toList();
-        return "several connections between " + Prose.list(ends) + " are down";
+        List<String> pairs = links.stream()
+                .flatMap(link -> link.peers().stream()
+                        .map(peer -> Stream.of(Prose.list(link.members()), peer)
+                                .sorted()
+                                .collect(Collectors.joining(" to "))))
+                .distinct()
+                .sorted()
+                .toList();
+        return pairs.size() == ends.size() * (ends.size() - 1) / 2
+                ? Prose.list(ends) + " have no working connections to each other"
+                : "the connections " + Prose.list(pairs) + " are down";
     }
 
     /** Returns the members with this fact that are not named yet, and adds them to those that are. */
@@ -83,15 +130,14 @@ record Observations(IncidentSummary summary) {
     }
 
     private List<String> members(Kind kind) {
-        return facts(kind).flatMap(fact -> fact.members().stream()).sorted().toList();
+        return summary.facts().members(kind);
     }
 
-    private Stream<IncidentFact> facts(Kind kind) {
-        return summary.incident().facts().stream().filter(fact -> fact.kind() == kind);
-    }
-
-    private static String refusing(List<String> members) {
-        return clause(members, " refuses connections", " refuse connections");
+    private String refusing(List<String> members) {
+        return members(Kind.RUNNING).containsAll(members)
+                ? clause(
+                        members, " runs and refuses the agent's connections", " run and refuse the agent's connections")
+                : clause(members, " refuses connections", " refuse connections");
     }
 
     private static String clause(List<String> members, String singular, String plural) {

@@ -24,7 +24,7 @@ certificate-untrusted: the agent {cannot} verify the certificate of {subjects}
 monitoring-port-closed: the agent {cannot} connect to the monitoring port of {subjects}
 configuration-outdated: the agent {is} watching only {term:members} that were replaced
 duplicate-address: the address of {subjects} {is} that of another {term:member}
-client-check-failing: the agent's client check {is} failing through {subjects}
+client-check-failing: the agent's test requests through {subjects} {are} failing
 planned-work: maintenance {is} in progress
 
 # Processes
@@ -45,8 +45,10 @@ pod-node-lost: the Kubernetes node of {subjects} {is} lost
 pod-oom-killed: "{subjects} ran out of memory"
 pod-evicted: the kubelet {has} evicted {subjects}
 pod-pending: the pod of {subjects} {cannot} start
-voter-not-started: a newly added voter {is} not running
-unmonitored-member-down: a voter that the agent does not monitor {is} down
+voter-not-started: a newly added {term:member} {is} not running
+unmonitored-member-down: a {term:member} that the agent does not monitor {is} down
+voter-unwatched: some of its {term:members} {are} missing from the agent's configuration
+split-at-start: its start may have left several {term:leaders}
 wrong-group: "{subjects} {is} in another {term:cluster}"
 connections-failing: new connections to {subjects} {are} failing
 client-requests-failing: client requests to {subjects} {are} failing
@@ -57,7 +59,7 @@ certificate-expired: "{subjects} {is} using an expired certificate"
 certificate-expiring: a certificate for {subjects} {is} at or near its expiry
 
 # Disks and data
-disk-stalled: log writes on {subjects} {are} not completing
+disk-stalled: disk writes on {subjects} {are} hanging
 disk-slow: disk writes on {subjects} {are} slow
 disk-full: "{subjects} {cannot} write to disk"
 split-brain: "{subjects} {is} acting as a second {term:leader} (split brain)"
@@ -70,4 +72,4 @@ link-cut: the link {subjects} {is} down
 link-one-way: messages {are} lost in the direction {subjects}
 link-flapping: the network of {subjects} {is} flapping
 network-slow: the network of {subjects} {is} slow
-gossip-failing: "{subjects} {is} outside the gossip pool"
+gossip-failing: "{subjects} {cannot} exchange gossip (membership messages) with any peer"

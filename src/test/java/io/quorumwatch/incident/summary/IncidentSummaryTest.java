@@ -51,10 +51,9 @@ class IncidentSummaryTest {
         causes = List.of(cause("wrong-group", "m2 is in another cluster", "member-down"));
 
         assertThat(text())
-                .isEqualTo("kv is serving, but m1 and m3 have refused the agent's connections since 02:41:00 UTC,"
-                        + " although they are running. m2 leads and commits, so a majority is running."
-                        + " m1 and m3 restarted, the last at 02:41:00 UTC."
-                        + " The cause is not proven. A guess: m2 is in another cluster.");
+                .isEqualTo("kv is serving, but m1 and m3 run and refuse the agent's connections."
+                        + " A guess: m2 is in another cluster. m2 leads and commits, so a majority is running."
+                        + " The cause is not proven. m1 and m3 restarted.");
     }
 
     @Test
@@ -66,16 +65,16 @@ class IncidentSummaryTest {
                 cause("member-stopped", "m1 has stopped", "member-down", "m1").asProven());
 
         assertThat(text())
-                .isEqualTo("kv is serving, but m1 has stopped. 2 of 3 voters are up, so one more failure would lose"
-                        + " quorum. The leader changed from m1 to m2 at 02:41:00 UTC.");
+                .isEqualTo(
+                        "kv is serving, but m1 refuses connections. 2 of 3 voters are up, so one more failure would lose"
+                                + " quorum. The leader changed from m1 to m2 (seen at 02:41:00 UTC).");
     }
 
     @Test
     void aFailoverIsNamedWhileTheFormerLeaderKeepsItsClaim() {
         facts.add(new IncidentFact(Kind.LEADING, List.of("m1", "m2"), List.of("m1"), START, null));
 
-        assertThat(text())
-                .contains("m2 became the leader at 02:41:00 UTC, while the former one, m1, still claims to lead.");
+        assertThat(text()).contains("m2 is the new leader, while m1 still claims to lead.");
     }
 
     @Test
@@ -141,7 +140,7 @@ class IncidentSummaryTest {
     void aMessageOrdersNoRefusedRestartAndPointsToTheProcedure() {
         causes = List.of(stopped(new FirstStep("Restart m1.", true, false)).withNote("Restore m2 first."));
 
-        assertThat(message().step()).isEqualTo("Restore m2 first. Read the full procedure before any restart.");
+        assertThat(message().step()).startsWith("Restore m2 first. Read the full procedure before any restart.");
         assertThat(message().details()).isEqualTo("Full procedure: `quorumwatch explain kv`");
     }
 
@@ -149,7 +148,7 @@ class IncidentSummaryTest {
     void theStepThatRestoresServiceLeads() {
         causes = List.of(stopped(FirstStep.of("Add m1 again.")), stopped(new FirstStep("Start m2.", false, true)));
 
-        assertThat(message().step()).isEqualTo("Start m2.");
+        assertThat(message().step()).isEqualTo("Start m2. (m2: 127.0.0.1)");
     }
 
     private static RankedCause stopped(FirstStep step) {
@@ -177,13 +176,12 @@ class IncidentSummaryTest {
     }
 
     @Test
-    void aMemberWithoutLinksIsSaidToFailItsClients() {
+    void aMemberWithoutLinksIsNamedOnce() {
         facts.add(new IncidentFact(Kind.LINK_DOWN, List.of("m1"), List.of("m2", "m3"), START, null));
         impact = new Impact(Service.SERVING, Map.of("m1", "cut-off"));
 
         assertThat(text())
-                .startsWith("kv is serving, but m1 has had no working connection to m2 and m3 since 02:41:00 UTC,"
-                        + " and does not serve its clients.");
+                .isEqualTo("kv is serving, but m1 has no working connection to m2 and m3. The cause is not proven.");
     }
 
     @Test
@@ -197,14 +195,14 @@ class IncidentSummaryTest {
     }
 
     @Test
-    void anAgentThatIsShortOfCpuSaysSoFirst() {
+    void anAgentThatIsShortOfCpuSaysSo() {
         add(Kind.AGENT_OVERLOADED, null);
         add(Kind.SILENT, null, "m1", "m2", "m3");
         impact = new Impact(Service.UNKNOWN, Map.of("m1", "unknown", "m2", "unknown", "m3", "unknown"));
 
         assertThat(text())
-                .isEqualTo("The agent is short of CPU, which can make its requests time out. kv may not be serving:"
-                        + " the agent cannot see m1, m2 and m3 (no response since 02:41:00 UTC)."
+                .isEqualTo("kv may not be serving: m1, m2 and m3 do not respond to the agent."
+                        + " The agent is short of CPU, which can make its requests time out."
                         + " The cause is not proven.");
     }
 
@@ -226,9 +224,8 @@ class IncidentSummaryTest {
                 .asProven());
 
         assertThat(text())
-                .isEqualTo("kv is down: m1 and m2 are not serving clients."
-                        + " m1 and m2 report \"etcdserver: too many requests\". The cause is not proven."
-                        + " Also, a certificate is near its expiry.");
+                .isEqualTo("kv is down: m1 and m2 are failing health checks. Also, a certificate is near its expiry."
+                        + " m1 and m2 report \"etcdserver: too many requests\". The cause is not proven.");
     }
 
     @Test
@@ -237,7 +234,8 @@ class IncidentSummaryTest {
         durations = new Durations(30_000, 30_000);
 
         IncidentSummary summary = new IncidentSummary(incident(), PLAN);
-        assertThat(summary.text()).isEqualTo("kv is serving again. kv was down for 30 s. The cause is not proven.");
+        assertThat(summary.text())
+                .isEqualTo("kv is serving again after 30 s. The alert was: the cluster has lost quorum.");
         assertThat(summary.otherSymptoms()).isEmpty();
     }
 
@@ -253,7 +251,44 @@ class IncidentSummaryTest {
 
         json.remove("facts");
         json.put("durations", Map.of("down_ms", 9000, "degraded_ms", 9000));
-        assertThat(textOf(json)).startsWith("kv is serving again, but m1 is down. kv was down for 9 s.");
+        assertThat(textOf(json)).startsWith("kv is serving again after 9 s, but m1 is down.");
+    }
+
+    @Test
+    void aBlindAgentDoesNotClaimThatAMemberIsStillStopped() {
+        add(Kind.SILENT, null, "m1", "m2", "m3");
+        add(Kind.OUTAGE, null);
+        impact = new Impact(Service.UNKNOWN, Map.of());
+        causes = List.of(cause("member-stopped", "m1 is not back yet", "member-down", "m1")
+                .asProven());
+
+        assertThat(message().title()).isEqualTo("kv may not be serving: m1, m2 and m3 do not respond to the agent");
+        assertThat(message().facts())
+                .containsExactly("It went down at 02:41:00 UTC, and has not been seen serving since.");
+    }
+
+    @Test
+    void onlyAReaderWhoKnowsOfTheOutageReadsServingAgain() {
+        add(Kind.REFUSING, null, "m1");
+        durations = new Durations(9000, 9000);
+        impact = new Impact(Service.NOT_SERVING, Map.of());
+        Incident down = incident();
+        impact = new Impact(Service.SERVING, Map.of());
+
+        assertThat(message().title()).isEqualTo("kv is serving, but m1 refuses connections");
+        assertThat(message().facts()).containsExactly("Earlier, kv was down for 9 s.");
+        assertThat(new MessageComposer(new IncidentSummary(incident(), PLAN))
+                        .composeUpdate("", down, false)
+                        .title())
+                .isEqualTo("kv is serving again after 9 s, but m1 refuses connections");
+    }
+
+    @Test
+    void aGeneralStatementNamesItsMembers() {
+        assertThat(Prose.about("a node keeps restarting", List.of("n1"))).isEqualTo("n1 keeps restarting");
+        assertThat(Prose.about("the node is sealed", List.of("n1", "n2"))).isEqualTo("each of n1 and n2 is sealed");
+        assertThat(Prose.about("a member's ticket expires", List.of("n1"))).isEqualTo("n1's ticket expires");
+        assertThat(Prose.about("the members differ", List.of("m"))).isEqualTo("the members differ (m)");
     }
 
     private void add(Kind kind, String detail, String... members) {
