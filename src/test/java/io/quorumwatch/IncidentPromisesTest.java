@@ -30,6 +30,7 @@ import io.quorumwatch.replay.Replay;
 import io.quorumwatch.replay.Replayed;
 import io.quorumwatch.replay.RestartWording;
 import io.quorumwatch.replay.ServicePromises;
+import io.quorumwatch.replay.StepPromise;
 import io.quorumwatch.replay.UsableMemberPromise;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
@@ -221,6 +222,9 @@ class IncidentPromisesTest {
             RestartAdvice advice =
                     RestartAdvice.of(cluster, member, incident.at(), Instant.MIN, DcsHealth.UNKNOWN, incident);
             ApprovalPromise.check(cluster.state(), member, advice);
+            if (cluster.state().allScraped()) {
+                StepPromise.agreesWithAdvice(incident, member, advice);
+            }
             for (RankedCause cause : incident.causes()) {
                 // Fencing must not wait for restart advice, and neither must replacing a member that never gets to
                 // serve.
@@ -238,7 +242,7 @@ class IncidentPromisesTest {
                             .containsIgnoringCase("first");
                     FirstStep first = cause.firstStep();
                     assertThat(first).as(cause.next()).isNotNull();
-                    assertThat(first.restarts()).as(first.text()).isFalse();
+
                     assertThat(RestartWording.stops(RestartObstacle.removeFrom(" " + first.text()), member))
                             .as(first.text())
                             .isFalse();
@@ -248,6 +252,7 @@ class IncidentPromisesTest {
     }
 
     private void check(Incident incident) {
+        StepPromise.neverWaitsInAnOutage(incident);
         assertThat(incident.firstCause().next())
                 .as("a present cause ranks above a recovered one: %s", incident)
                 .doesNotContain("Still active");

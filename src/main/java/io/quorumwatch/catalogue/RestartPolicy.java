@@ -92,7 +92,9 @@ public record RestartPolicy(
         /** A non-leader has long failed its clients, while the leader serves and has all its entries. */
         FAILING,
         /** The cluster does not serve, and the member presents an expired certificate. It may lead. */
-        CERTIFICATE_EXPIRED
+        CERTIFICATE_EXPIRED,
+        /** The cluster is down without a leader, and the member is proven to have hung for long. Its log must survive a restart. */
+        UNRESPONSIVE
     }
 
     /**
@@ -217,7 +219,12 @@ public record RestartPolicy(
                 item.has("fault")
                         ? item.get("fault")
                                 .oneOf(Map.of(
-                                        "failing", Fault.FAILING, "certificate-expired", Fault.CERTIFICATE_EXPIRED))
+                                        "failing",
+                                        Fault.FAILING,
+                                        "certificate-expired",
+                                        Fault.CERTIFICATE_EXPIRED,
+                                        "unresponsive",
+                                        Fault.UNRESPONSIVE))
                         : null,
                 refusals(item.get("refuse"), catalogue));
     }

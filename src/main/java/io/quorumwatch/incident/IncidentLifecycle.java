@@ -18,10 +18,10 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.StandingVerdicts;
-import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.BlindSpots;
 import io.quorumwatch.health.restart.DcsHealth;
+import io.quorumwatch.health.restart.WatchedDcs;
 import io.quorumwatch.incident.StandingChores.Action;
 import io.quorumwatch.incident.diagnosis.CauseTracker;
 import io.quorumwatch.incident.diagnosis.PlannedWork;
@@ -188,9 +188,7 @@ public final class IncidentLifecycle {
         accept(Readiness.of(report, file.plan().watched()));
         agentOverloaded = AgentDelay.isOverloaded(report);
         delay.update(file.state(), readiness, agentOverloaded, report.generatedAt());
-        // In a fleet, restart advice also knows a DCS that other agents watch, so a step cannot say that it refuses.
-        DcsHealth own = DcsHealth.in(report);
-        dcs = name -> Aggregate.partOf(report, name).isEmpty() ? null : own.doubt(name);
+        dcs = new WatchedDcs(report);
     }
 
     public void accept(Readiness next) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
@@ -150,7 +151,11 @@ enum Statement {
             String step = RestartObstacle.removeFrom(cause.next());
             String fingerprint = fingerprint(step);
             keys.add(DISRUPTIVE_STEP.key(fingerprint));
-            if (step.equals(cause.next())) {
+            FirstStep first = cause.firstStep();
+            // Only the text shows the refusal of an older agent's step, or of one that declares no restart.
+            boolean refused =
+                    first == null || cause.restarts().isEmpty() ? !step.equals(cause.next()) : first.refused();
+            if (!refused) {
                 keys.add(DISRUPTIVE_STEP.key(fingerprint + " is not refused"));
             }
         }

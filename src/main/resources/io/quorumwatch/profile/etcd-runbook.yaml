@@ -79,6 +79,9 @@ causes:
         step: *do-not-disarm
         action: {inspect: data, of: voters}
       - if: [detail.has_room=true]
+        brief: >-
+          Disarm the NOSPACE alarm, now that the database has room: `alarms=$(etcdctl alarm list) && ! echo "$alarms" | grep CORRUPT &&
+          etcdctl alarm disarm`.
         step:
           - The database is below its quota again, but the NOSPACE alarm is still armed.
           # The command checks for itself: the agent may be unable to list alarms, and CORRUPT can be raised after this text was sent.
@@ -167,6 +170,7 @@ causes:
     explains: [member-not-serving, no-serving-member, grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]
     remedy:
       - if: [detail.defragmenting=true]
+        brief: Send clients to other members while {member} defragments, and check its disk (`iostat -x 1 5`). Do not restart it.
         step: "{member} is defragmenting. Do not restart it. Send clients to the other members, and check its disk with `iostat -x 1 5`."
         action: {inspect: disk}
       - brief: Check the disk of {member} on {host} (`iostat -x 1 5`), and whether a defragmentation is running.
@@ -183,7 +187,7 @@ causes:
     remedy:
       - if: [detail.accepting]
         brief: Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
-        step: New connections to {member} succeed again. Wait for the condition to clear.
+        step: New connections to {member} succeed again. The condition clears by itself.
         action: {inspect: status, of: voters}
       - if: [detail.failure=tls]
         unless: [detail.unanswered]
@@ -237,11 +241,11 @@ causes:
     explains: [member-down, member-booting, apply-stalled, connections-failing, connectivity, progress]
     before: member-frozen
     remedy:
-      brief: Let {member} load the snapshot. Do not restart it or the leader, because the transfer would start over.
+      brief: Follow the snapshot transfer in the log of {member}. Do not restart it or the leader, because the transfer would start over.
       step: >-
-        Wait for {member} to receive and load the snapshot. Do not restart it or the leader, because the transfer would start over. If it
+        Let {member} receive and load the snapshot. Do not restart it or the leader, because the transfer would start over. If it
         takes too long or repeats, check the bandwidth from {leader-name} to {host} and the disk of {member}.
-      action: {wait: member}
+      action: {inspect: log}
       then: {inspect: [network, disk]}
   cluster-id-mismatch:
     summary: An added member runs but has not joined, as when it was started as a new cluster and so has another cluster id.
@@ -286,6 +290,7 @@ causes:
     when: [requests-expensive]
     explains: [member-down, connections-failing, connectivity, leadership, progress, load]
     remedy:
+      brief: Limit or stop the clients that send expensive requests. The members log those requests with "took too long".
       step: >-
         Find the clients that send expensive requests, such as scans of many keys, and limit or stop them. {log:took too long}.
       action: {repair: clients}
@@ -304,7 +309,7 @@ remedies:
     step: Check the database sizes with `etcdctl endpoint status --cluster -w table` and each member's free space with `df`.
     action: {inspect: [data, disk], of: voters}
   certificate-expiring.peer:
-    brief: Renew the peer certificate of {member} (--peer-cert-file) before {detail.expires_at}.
+    brief: Renew the peer certificate of {member} (--peer-cert-file) before {detail.expiry}.
     step: >-
       Renew the peer certificate of {member} (--peer-cert-file) before {detail.expires_at}. Afterwards check it with
       `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates`.
@@ -331,7 +336,8 @@ remedies:
   voter-not-started:
     # With two voters, every committed entry is on both, so the running one has all the data.
     - if: [quorum-lost, detail.votes=2]
-      brief: &voter-not-started-brief Start the added member {detail.id} with the settings that member add printed.
+      brief: &voter-not-started-brief >-
+        Start the added member {detail.id} with the settings that etcdctl printed when it was added. `etcdctl member list` shows its address.
       backup: >-
         Start the added member {detail.id} with the settings that member add printed; that restores the quorum. If it cannot be started,
         stop {member} and copy its data directory as a backup.
@@ -360,7 +366,7 @@ remedies:
     # It stops a member that never gets to serve, so restart advice does not apply.
     - if: [healthy-majority]
       brief: &crash-loop-failed-starts-brief >-
-        {log:no space left|tocommit|already been bootstrapped|panic|fatal}. Keep its data directory.
+        {crash-log} to see why it does not start. Keep its data directory.
       backup: >-
         {log:no space left|tocommit|already been bootstrapped|panic|fatal}. For "no space left on device", free space on its disk (`df`); it
         then starts with its data. Only "tocommit is out of range" or "has already been bootstrapped" means that its data is gone; fix any
@@ -382,8 +388,8 @@ remedies:
   member-stopped.removed:
     - if: [healthy-majority]
       brief: &member-stopped-removed-brief >-
-        {member} was removed from the cluster. If that was intended, take it out of the agent's configuration; otherwise follow the full
-        procedure.
+        Find out whether {member} was removed on purpose. If so, take it out of the agent's configuration; otherwise add it again with the
+        full procedure.
       backup: >-
         Take {member} out of the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
         If a learner is waiting to replace it, promote that one. To add it back instead, first point etcdctl at {detail.healthy_member} and take a
@@ -425,6 +431,7 @@ remedies:
       directory. If it was added as a learner and should vote, repeat `etcdctl member promote {detail.id}` until it succeeds.
     action: {start: member}
   member-stopped.unconfirmed:
+    brief: Check that {member} is running on {host}. If it is, check that it listens at {url}.
     check: Check that {member} serves metrics at {url} (--listen-metrics-urls or --listen-client-urls).
     step: If that address is right, {start}.
     action: {inspect: [configuration, process]}
@@ -436,6 +443,8 @@ remedies:
     - check: Check whether {member} is running on {host}, and whether `etcdctl member list` shows it.
       action: {inspect: [process, membership]}
   disk-slow:
+    brief: >-
+      Check what else writes to the disk of {member}: run `iostat -x 1 5` on {host}.
     check: Run `iostat -x 1 5` on {host} and check for other writers.
     step: Consider a dedicated disk for the WAL of {member} (--wal-dir).
     action: {inspect: disk}

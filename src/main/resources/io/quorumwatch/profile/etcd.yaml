@@ -172,8 +172,14 @@ charts:
   database: {title: Database size, signal: database-bytes, unit: bytes}
 
 restart-advice:
+  repair:
+    - fault: unresponsive
+      despite:
+        [member-down, connections-failing, member-not-serving, no-serving-member, cluster-not-ready, watcher-blind, bond-missing, partition,
+         quorum-margin, quorum-lost, leader-absent, election-fruitless, commit-frozen, proposals-failing, peer-round-trip-slow,
+         grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]
   refuse:
-    - {signal: defragmenting, of: any, message: "{member} is defragmenting and serves no requests. Wait until it has finished."}
+    - {signal: defragmenting, of: any, message: "{member} is defragmenting and serves no requests. This ends when it has finished."}
     - signal: peer-certificate-wrong-name
       of: any
       message: "The peer certificate of {member} does not name the host of its peer URL, so a restarted member could not reconnect. Replace it first."

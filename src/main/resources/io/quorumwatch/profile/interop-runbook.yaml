@@ -45,6 +45,7 @@ remedies:
     step: "Find out how the message was accepted before you disable the failsafe."
     action: {inspect: data}
   nodes-disagree:
+    brief: Compare the hash of the referenced block on the source chain's node and on an independent node, before you act on the message.
     step: >-
       Compare the hash of the referenced block on the source chain's node and on an independent node before you act on the message.
       If the hashes differ, fix the source node's sync. If they match, the message is invalid: enable the interop filter's failsafe.
@@ -81,6 +82,8 @@ remedies:
     step: "Compare the latest block of {member} with an independent node. If both have stopped, check the sequencer; otherwise check this node's sync."
     action: {inspect: [status, upstream]}
   endpoint-inconsistent:
+    brief: >-
+      Compare eth_blockNumber on the nodes behind {member}, and take the lagging one out of its load balancer. A single node must catch up.
     step: >-
       If {member} is a load balancer, compare eth_blockNumber on its backends and take the lagging one out, or give the agent each node's own
       address. If it is one node, it was rewound: check that it is catching up.

@@ -18,7 +18,9 @@ causes:
     explains: [attestation-refused, attestation-expiring, connectivity, leadership, history, progress, rounds]
     before: wrong-group
     remedy:
-      - step: "{restart}, which fetches a new quote. If it is refused again, check the host's attestation service."
+      - brief: >-
+          {restart}, which renews its ticket.
+        step: "{restart}, which fetches a new quote. If it is refused again, check the host's attestation service."
         action: {restart: member}
       - check: "{log:unauthorized|expired|quote}, and check when its ticket expires."
         action: {inspect: log}
@@ -141,7 +143,8 @@ remedies:
     - if: [detail.says]
       step: On {member}, {detail.says} ({detail.expires_at}). Restart that peer, which fetches a new quote.
       action: {restart: any}
-    - brief: Before {detail.expires_at}, {restart}, which fetches a new quote. Restart no other member until it is bonded again.
+    - brief: >-
+        {restart} before {detail.expiry}, which renews its ticket. Restart no other member until it has rejoined.
       step: >-
         The ticket of {member} is valid until {detail.expires_at}. {restart}, which fetches a new quote. Renew one member at a time, each
         only when the previous one is bonded again: a member that gets no new quote cannot rejoin.

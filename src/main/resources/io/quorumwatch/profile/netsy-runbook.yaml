@@ -118,6 +118,8 @@ causes:
     explains: [member-degraded, quorum-margin, leadership, progress]
     log-events: [primary-self-degraded, drain, preflight-started, preflight-completed]
     remedy:
+      brief: >-
+        {log-tail} to see what blocks it.
       check: "{log:preflight|drain|flush|write_failed}."
       step: Fix any object storage error first. Once the drain has completed, or if preflight makes no progress, {restart}.
       action: {inspect: log}
@@ -132,9 +134,12 @@ causes:
           {log:flush|object_storage}. Do not restart it until its records are in object storage.
         action: {inspect: [log, storage]}
       - if: [detail.only_the_elector, leader-absent]
+        brief: >-
+          {restart}. It does not recover by itself.
         step: Only the Elector is degraded. It does not recover by itself, so {restart}.
         action: {restart: member}
       - if: [detail.only_the_elector]
+        brief: Pause writes when an outage is acceptable, then {restart}. It is the Elector, so this can take the Primary down.
         step: >-
           Only the Elector is degraded. It does not recover by itself, but restarting it can take the Primary down. When a write outage is
           acceptable, pause writes and {restart}. Then check for degraded nodes again.
@@ -146,7 +151,8 @@ causes:
           {detail.other_nodes}. Restart no further node until `quorumwatch explain {cluster}` says so. One restart may be enough, and that of
           the Elector can take the Primary down.
         action: [{run: pause-writes, of: none}, {restart: member}]
-      - step: A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}.
+      - brief: Pause writes if you can, to avoid a gap in its data, and {restart}.
+        step: A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}.
         action: [{run: pause-writes, of: none}, {restart: member}]
       - check: Check that {member} reaches the Primary on the peer port, and {log:degraded|follow stream}.
         action: {inspect: [network, log]}
@@ -158,11 +164,14 @@ causes:
     before: member-stopped
     remedy:
       - if: [detail.integrity_error]
+        brief: Pause writes until netsy_primary_chunk_buffer_records is 0 on the Primary, then start {member} on {host}.
         step: >-
           {member} logged "bootstrap failed" with an integrity error: it cannot load records that are not yet in object storage. Pause
-          writes and wait until netsy_primary_chunk_buffer_records is 0 on the Primary. {start}.
+          writes until netsy_primary_chunk_buffer_records is 0 on the Primary. {start}.
         action: [{run: pause-writes, of: none}, {start: member}]
-      - step: >-
+      - brief: >-
+          {log:bootstrap failed}, and fix that error before the next start.
+        step: >-
           {member} logged "bootstrap failed". To read the error, {log:bootstrap failed}, and fix it before the next start.
         action: {inspect: log}
   loading-stuck:
@@ -171,11 +180,14 @@ causes:
     explains: [member-booting, connectivity, leader-absent, election-fruitless, primary-elections-failing, progress]
     remedy:
       - if: [detail.stage=registration]
+        brief: Check that {member} reaches the Elector and object storage.
         step: >-
           {member} is in the registration stage. Check that it reaches the Elector and object storage, and
           {log:loading_stage|regist|elector}.
         action: {inspect: [network, storage, log]}
       - if: [leader-absent]
+        brief: >-
+          {log-tail} to see whether it only lacks a Primary.
         step: >-
           {member} is in the backfill stage and may be waiting for a Primary. Resolve the other causes first, then
           {log:loading_stage|backfill|follow stream}.
@@ -209,7 +221,7 @@ causes:
       - if: [member-degraded]
         step: Only a healthy node can become Primary. Restart the degraded nodes one at a time, each only when the previous one is healthy.
         action: {restart: any}
-      - brief: Read the error field of election_failed in the log of the Elector.
+      - brief: Search the log of the Elector for "election_failed", and read its error field.
         step: >-
           Read the error field of election_failed in the log of the Elector; the reason field is always contact_failure. Check that the
           Elector reaches the previous Primary and a majority of the nodes on the peer port, and that a healthy node exists.
@@ -220,6 +232,8 @@ causes:
     proof: All nodes report that they are healthy Replicas, and the Elector that it runs no election.
     explains: [leader-absent, progress]
     remedy:
+      brief: >-
+        {restart}, which forces an election.
       step: The Elector still has the former Primary on record. To force an election, {restart}.
       action: {restart: member}
   primary-node-count-stale:
@@ -314,7 +328,7 @@ remedies:
   leader-absent.note:
     - if: [member-down, member-degraded]
       step: The degraded nodes cannot become Primary until they are restarted too.
-  quorum-lost.note: Failover is impossible until a majority of the nodes is back, so keep any active Primary running.
+  quorum-lost.note: Failover is impossible until a majority of the nodes is back, so keep any Primary running that still serves clients.
   quorum-writes-lost:
     step: To see which Replicas the Primary stopped counting, {log:write_path_switched|quorum_rollback|degraded}.
     action: {inspect: log}

@@ -481,7 +481,7 @@ restart-advice:
     - signal: flush-wait
       of: any
       above: flush-overdue-seconds
-      message: The Primary's flush to object storage is overdue, so committed records exist only on the nodes. Wait until it has flushed.
+      message: The Primary's flush to object storage is overdue, so committed records exist only on the nodes. Check the storage first.
     - signal: elector
       only-with-leader: true
       message: >-
@@ -499,7 +499,7 @@ restart-advice:
           signal: buffered-records
           of: any
           message: >-
-            The Primary has records that are not yet in object storage, and a restarted node would miss them. Pause writes, and wait until
+            The Primary has records that are not yet in object storage, and a restarted node would miss them. Pause writes until
             netsy_primary_chunk_buffer_records is 0 on {member}.
       despite:
         [connections-failing, no-serving-member, cluster-not-ready, member-not-serving, bond-missing, partition, member-degraded,

@@ -67,6 +67,11 @@ remedies:
         Set `bearer-token-file` for {cluster} to an ACL token whose policy grants read on `agent` and `operator`, and test it with
         `quorumwatch check --live FILE`.
       action: {repair: agent}
+  member-restarted.emptied:
+    brief: Check that {member} on {host} still has its data directory, and has rejoined its peers. Keep clients away from it until then.
+    step: *rejecting
+    action: {inspect: [data, disk, membership]}
+    then: {inspect: configuration}
   member-restarted.rejecting:
     brief: *credentials-rejected-brief
     step: *rejecting
@@ -75,7 +80,7 @@ remedies:
   connections-failing:
     - if: [detail.accepting]
       brief: Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
-      step: New connections to {member} succeed again. Wait for the condition to clear.
+      step: New connections to {member} succeed again. The condition clears by itself.
       action: {inspect: status, of: voters}
     - if: [detail.unanswered]
       brief: Check whether {member} on {host} is at its file descriptor limit (/proc/PID/limits). Otherwise check the firewall.
@@ -109,7 +114,7 @@ remedies:
     action: {inspect: connections}
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
-      brief: Check the network between the {detail.sides}, and the disk of {member} (`df`).
+      brief: Check the network and the firewall between {detail.between}. If they are fine, check the disk of {member} (`df`).
       check:
         - &sides >-
           Check the network between the {detail.sides}: TCP port 4647 for Raft, and TCP and UDP port 4648 for gossip. `nomad server
@@ -118,10 +123,11 @@ remedies:
       step: &majority Do not restart servers on the majority side.
       action: [{inspect: network, of: voters}, {inspect: disk}]
     - if: [detail.majority=true]
+      brief: Check the network and the firewall between {detail.between}.
       check: *sides
       step: *majority
       action: {inspect: network, of: voters}
-    - brief: Check the network between the {detail.sides}, and then every disk (`df`).
+    - brief: Check the network and the firewall between {detail.between}. If they are fine, check every disk (`df`).
       check:
         - *sides
         - "If they are connected, check every disk (`df`): a leader that cannot write steps down."

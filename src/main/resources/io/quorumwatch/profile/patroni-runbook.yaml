@@ -2,7 +2,7 @@
 
 restarts: none
 
-diagnoses: [io.quorumwatch.profile.patroni.TimelineDiagnosis]
+diagnoses: [io.quorumwatch.profile.patroni.TimelineDiagnosis, io.quorumwatch.profile.patroni.SuccessorDiagnosis]
 
 symptoms:
   connectivity: {conditions: [replica-not-streaming]}
@@ -48,17 +48,41 @@ causes:
     remedy:
       brief: Read the Patroni and PostgreSQL logs of {member} to see what blocks it. Do not promote another node with pg_ctl.
       step: >-
-        Run `ps -ef --forest` on {host}, and read the Patroni and PostgreSQL logs of {member}. Wait if it is replaying WAL, and end any
+        Run `ps -ef --forest` on {host}, and read the Patroni and PostgreSQL logs of {member}. If it is replaying WAL, let it finish, and end any
         long query that blocks the replay. If its `restore_command` hangs, repair the archive or end that command. If Patroni's
         `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl.
       action: {inspect: log}
       then: {inspect: process}
+  dcs-down:
+    summary: The distributed configuration store (DCS) is down, so no node can take or keep the leader lock.
+    proof: The agent watches the cluster in the parameter dcs, and that does not serve.
+    explains: [dcs-unreachable, postgres-stopped, replica-not-streaming, crash-loop, connectivity, leadership, progress]
+    remedy:
+      brief: Repair {parameter.dcs} first; `quorumwatch explain {parameter.dcs}` says how. Do not stop or promote any node of {cluster}.
+      step: >-
+        Repair the DCS first; `quorumwatch explain {parameter.dcs}` says how. Patroni recovers by itself when it is back. Stop no node until
+        then, and do not promote one with pg_ctl, because that can give two primaries.
+      action: {repair: dcs, of: none}
+  no-successor:
+    summary: The primary is gone, and Patroni may promote none of the running replicas.
+    proof: The leader lock is free, and each running replica is too far behind, is excluded from failover or reports a pause.
+    explains: [leader-absent]
+    remedy:
+      - if: [leader-absent]
+        brief: Bring {member} on {host} back. If you cannot, fail over with the full procedure, which loses {detail.loss}.
+        intro: Bring {member} on {host} back, which loses nothing. Only if you cannot, fail over, which loses {detail.loss}.
+        backup: Make sure that {host} is off or runs no PostgreSQL. Keep its disk as a backup, and copy that before {member} rejoins.
+        destructive: Run `patronictl failover --candidate {detail.candidate}`, and check the result with `patronictl list`.
+        action: {start: member}
+        then: [{stop: member}, {run: failover, of: detail.candidate, loses-writes: true}]
+      - step: Bring {member} on {host} back. A failover would lose {detail.loss}.
+        action: {start: member}
   dcs-unreachable:
     summary: Patroni cannot reach the distributed configuration store (DCS). No replica is promoted, and without failsafe mode the primary demotes itself.
     when: [dcs-unreachable]
     explains: [postgres-stopped, replica-not-streaming, crash-loop, quorum-lost, quorum-margin, leadership, progress]
     remedy:
-      brief: Check the DCS ({parameter.dcs}) and the network path to it from {host}. Do not stop or promote any node.
+      brief: Check Patroni's DCS ({parameter.dcs}), such as etcd, and the nodes' network path to it. Do not stop or promote any node.
       step: >-
         Check the DCS ({parameter.dcs}) and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
         is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
@@ -70,14 +94,14 @@ causes:
     explains: [crash-loop, connectivity, leadership, progress]
     remedy:
       brief: >-
-        Read the Patroni and PostgreSQL logs on {host}, check its free space (`df`), and see whether `patronictl list` shows maintenance
-        mode.
+        Read the Patroni and PostgreSQL logs of {member} on {host}. Patroni does not start PostgreSQL while `patronictl list` shows
+        maintenance mode.
       check: >-
         Run `patronictl list` to see the state of {member}. Unless it is being created, read the Patroni and PostgreSQL logs on {host} and check
         the free space with `df`. If the list says "Maintenance mode: on", the cluster is paused, and Patroni neither starts PostgreSQL nor fails over.
       step: Run `patronictl resume` once the maintenance allows it.
-      action: {inspect: [log, disk, status]}
-      then: {run: resume}
+      action: {inspect: [log, status]}
+      then: [{inspect: disk}, {run: resume}]
   timeline-outdated:
     summary: A replica does not stream and is on an older timeline than the primary. A former primary can hold writes that keep it there.
     proof: Patroni reports both timelines, and replica-not-streaming fires.
@@ -94,10 +118,11 @@ causes:
             "not a child of this server's history". Without such a line, check its replication connection instead, or wait for `recovery_min_apply_delay`.
           - With one, it has writes that the primary lacks, and needs a rewind or a rebuild. Copy its data directory as a backup, because both discard them.
         destructive: >-
-          Then set `postgresql.use_pg_rewind` with `patronictl edit-config`, if the cluster has wal_log_hints or data checksums. Otherwise rebuild
+          Then set `postgresql.use_pg_rewind` with `patronictl edit-config`, if the cluster has wal_log_hints or data checksums. Before
+          Patroni 3.3.9, 4.0.8 and 4.1.1, that takes effect only when Patroni next starts, so {restart}. Without those settings, rebuild
           {member} with `patronictl reinit SCOPE {member}`.
         action: {inspect: log}
-        then: [{run: backup}, {run: reinit, loses-writes: true}]
+        then: [{run: backup}, {run: rewind, loses-writes: true}, {restart: member}, {run: reinit, loses-writes: true}]
       - brief: *timeline-outdated-brief
         check: *forked
         step: With one, it needs a rewind or a rebuild, which discards the writes that only it has. Keep its data until the primary is healthy.
@@ -149,11 +174,11 @@ remedies:
         {member} was the primary and may still accept writes. Keep clients away from it, or power off {host}, until it has rejoined as a
         replica.
       action: {stop: member}
-    - brief: Check that {host} is up, and read the end of its Patroni log. A normal shutdown looks the same.
+    - brief: Check that the host of {member} is up, and that Patroni runs there. Its log shows whether it is only shutting down.
       check: >-
-        If Patroni is being stopped on {host}, wait: it does not respond while it shuts down. Otherwise check that the host is up, and
+        Check whether Patroni is being stopped on {host}: it does not respond while it shuts down. Otherwise check that the host is up, and
         read the end of the Patroni log there.
-      action: {inspect: [host, log]}
+      action: {inspect: [host, network, process, log]}
   split-brain-risk:
     brief: *split-brain-risk-brief
     step: *fence
@@ -164,6 +189,7 @@ remedies:
     step: Set the URL of {member} (now {url}) to Patroni's REST API, which listens on `restapi.listen` (usually port 8008).
     action: {repair: agent}
   network-partition:
+    brief: Check the network and the firewall between {detail.between}.
     check: Check the network between the {detail.sides}, and from each node to the DCS.
     step: Patroni reconnects them by itself. Do not promote a node with pg_ctl, because that can give two primaries.
     action: {inspect: network, of: voters}
@@ -212,6 +238,8 @@ remedies:
 
 headlines:
   split-brain-risk: the former primary {subjects} {is} unreachable, and {is} possibly still accepting writes
+  dcs-down: its DCS, which stores the leader lock, {is} down
+  no-successor: the primary {is} gone, and Patroni {cannot} promote any replica
   postgres-stopped: PostgreSQL {has} stopped on {subjects}
   timeline-outdated: "{subjects} {is} stuck on an old timeline"
   promotion-stuck: the promotion of {subjects} {is} stuck

@@ -196,6 +196,7 @@ rules:
     blind-spot: none
     summary: "Patroni on {member} cannot query PostgreSQL"
     description: PostgreSQL is running, but Patroni reports its state as unknown. A failover or switchover may not work.
+    brief: Read the Patroni log of {member} on {host} to see why its query fails. PostgreSQL is running, so do not restart it.
     remedy: >-
       Read the Patroni log on {host}, which says why its query fails. Check `postgresql.authentication.superuser` in its configuration,
       pg_hba.conf and the free connection slots. PostgreSQL is running, so do not restart it.
@@ -265,8 +266,12 @@ rules:
     concern: raft
     value: {unchanged: replayed-position}
     above: 5s
-    # The WAL of a primary that died can end inside a record, which is never replayed.
-    when: [can-lead, locked, {value: {difference: [commit-index, replayed-position]}, above: 0}]
+    # The WAL of a primary that died can end inside a record, which is never replayed. So more must have arrived since replay stopped.
+    when:
+      - can-lead
+      - locked
+      - {value: {difference: [commit-index, replayed-position]}, above: 0}
+      - {value: {difference: [{unchanged: replayed-position}, {unchanged: commit-index}]}, above: 0}
     # Longer than the default max_standby_streaming_delay, after which PostgreSQL cancels the blocking queries itself.
     for: {warning: 40s, clear-after: 5s}
     blind-spot: none
@@ -274,6 +279,7 @@ rules:
     worsened-by-restart: none
     summary: "{member} has stopped replaying WAL"
     description: It may be promoted, but would accept no writes until it has replayed the WAL that it has received.
+    brief: Check on {member} whether replay is paused (`SELECT pg_is_wal_replay_paused()`), or blocked by a long query in pg_stat_activity.
     remedy: >-
       Run `SELECT pg_is_wal_replay_paused()` on {member}, and look in its pg_stat_activity for long transactions, which block replay. End
       them, or run `SELECT pg_wal_replay_resume()`. Otherwise check its disk with `iostat -x 1 5`. If the delay is intended, give the node

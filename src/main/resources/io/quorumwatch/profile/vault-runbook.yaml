@@ -23,6 +23,8 @@ causes:
     explains: [member-down, watcher-blind, client-check-failing, connectivity, leadership, progress]
     before: watcher-cut-off
     remedy:
+      brief: >-
+        Check Vault's storage backend, such as Consul, and the network path to it. Do not restart Vault, because it would come back sealed.
       check: Check the backend in the `storage` stanza of {member}, such as Consul, and the network path to it from {host}.
       step: Vault recovers by itself when it is back. Do not restart Vault, because it would come back sealed.
       action: {inspect: [storage, network]}
@@ -62,15 +64,16 @@ remedies:
   member-frozen:
     - &backend
       if: [detail.elected_externally=true]
+      brief: Check Vault's storage backend. If it is healthy, check the process of {member} on {host}.
       check: >-
         Check the storage backend first, because {member} stops responding while that hangs. If the backend is healthy, check the process of
         {member} on {host}.
       step: "Do not restart Vault until the backend responds: it could not be unsealed."
       action: {inspect: [storage, process]}
     - check: "{process-state}."
-      step: "If it does not resume, {restart}."
+      step: If it is stopped, resume it with `kill -CONT PID`. If it does not resume, {restart}.
       action: {inspect: process}
-      then: {restart: member}
+      then: [{run: resume-process}, {restart: member}]
   member-frozen.unconfirmed:
     - *backend
     - check: "{process-state}."
@@ -124,7 +127,7 @@ remedies:
     action: [{inspect: disk}, {start: absent}]
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
-      brief: Check the network between the {detail.sides}, and the disk of {member} (`df`).
+      brief: Check the network and the firewall between {detail.between}. If they are fine, check the disk of {member} (`df`).
       check:
         - &sides >-
           Check the network between the {detail.sides} on the port of `cluster_addr`, by default 8201.
@@ -133,10 +136,11 @@ remedies:
       step: &majority Do not restart nodes on the majority side.
       action: [{inspect: network, of: voters}, {inspect: disk}]
     - if: [detail.majority=true]
+      brief: Check the network and the firewall between {detail.between}.
       check: *sides
       step: *majority
       action: {inspect: network, of: voters}
-    - brief: Check the network between the {detail.sides}, and then every disk (`df`).
+    - brief: Check the network and the firewall between {detail.between}. If they are fine, check every disk (`df`).
       check:
         - *sides
         - "If they are connected, check every disk (`df`): a leader that cannot write steps down."
@@ -149,7 +153,9 @@ remedies:
         - Start and unseal {detail.needed} to restore quorum.
         - &start "{start}, then run `vault operator unseal` against it, unless it has auto-unseal."
       action: [{start: needed}, {run: unseal, of: needed}]
-    - step: *start
+    - brief: >-
+        {start}. Unseal it afterwards.
+      step: *start
       action: [{start: member}, {run: unseal}]
     - check: Check whether {member} is running on {host}, and listens at {url}.
       action: {inspect: process}

@@ -149,6 +149,7 @@ rules:
     for: {warning: 15s, page: 10m}
     summary: "{member} is sealed"
     description: A sealed node does not vote or serve requests.
+    brief: Unseal {member} with `vault operator unseal` on {host}. With auto-unseal, check that it reaches the key service.
     remedy: >-
       Run `vault status` and `vault operator unseal` with `VAULT_ADDR` set to {member}. With auto-unseal, check that {host} can reach the key
       service.
@@ -177,6 +178,7 @@ rules:
     for: {warning: 5s, page: 15s, clear-after: 5s}
     summary: "{member} rejects requests because it cannot write its audit log"
     description: Vault fails a request that no audit device has recorded.
+    brief: Free space on the audit volume of {member} (`df`), or repair the destination of its audit device. Do not disable the device.
     remedy: >-
       Free space on the audit volume of {member} (`df`) by archiving old logs, or repair the destination of its audit device. Send Vault SIGHUP if you replace the
       file. Disabling the device would lose the salt of its hashes.

@@ -19,7 +19,7 @@ causes:
     before: member-stopped
     remedy:
       - brief: >-
-          {exit-log}.
+          {crash-log} to see why it keeps exiting.
         step: >-
           {exit-log}. The usual reason is more concurrent clients than its stream buffer holds (1024 by default). Split the publishers over
           several instances, each with its own ZIPNET_INSTANCE, or have zipnet-node built with a larger `with_buffer_size`.
@@ -85,15 +85,20 @@ causes:
     proof: The servers report that the round waits for it, or the aggregator's log shows none.
     explains: [rounds]
     remedy:
-      check: Check that the clients are sending (they log "sealed envelope"), then {log:forwarded aggregate|error|panicked}.
+      brief: Check that the clients and the servers can reach {member} on {host}. If they can, read its log.
+      check: >-
+        Check that the clients are sending (they log "sealed envelope"), and that no firewall separates {member} from them or from the
+        servers. Then {log:forwarded aggregate|error|panicked}.
       step: If clients send and nothing is forwarded, {restart}.
-      action: {inspect: [clients, log]}
+      action: {inspect: [network, clients, log]}
       then: {restart: member}
   partial-missing:
     summary: A running, bonded server submits no partials. A round needs one from every server.
     proof: The other servers have submitted theirs, while the committee is healthy.
     explains: [rounds]
     remedy:
+      brief: >-
+        {log-tail} to see why it does not finish the round.
       check: "{log:submitted partial|partial|error|panicked}."
       step: If it does not resume, {restart}.
       action: {inspect: log}
@@ -159,6 +164,7 @@ causes:
     proof: A log line.
     explains: [escalation]
     remedy:
+      brief: Keep the logs of all servers, and escalate to the zipnet maintainers.
       step: Keep the logs of all servers and escalate to the zipnet maintainers. For context, {log:committed|reverted}.
       action: {escalate: member}
   wrong-universe:
@@ -182,18 +188,19 @@ remedies:
     check: Check that the aggregator is running and logs "forwarded aggregate", and that the clients log "sealed envelope".
     action: {inspect: [process, log, clients], of: none}
   aggregate-missing.forwarded:
+    brief: Check the network between {member} and {leader-name}.
     check: >-
       {member} forwards aggregates, but the leader submits none. Check the network between {member} and {leader-name}, and that the
       aggregates have participants.
     action: {inspect: network}
   aggregate-missing.clients-active:
-    brief: >-
-      {log:forwarded aggregate|error|panicked}.
+    brief: Check that the clients and the servers can reach {member} on {host}. If they can, read its log.
     step: >-
       Clients are sending, but no aggregate is forwarded. {log:forwarded aggregate|error|panicked}, then {restart}.
-    action: {inspect: log}
+    action: {inspect: [network, log]}
     then: {restart: member}
   aggregate-missing.clients-idle:
+    brief: Start clients or cover traffic.
     step: >-
       No monitored client is sealing envelopes. Start clients or cover traffic. If other clients are sending, {log:forwarded
       aggregate|error|panicked}.
@@ -203,6 +210,8 @@ remedies:
     step: Keep the logs of {member} and escalate to the zipnet maintainers.
     action: {escalate: member}
   unknown.late-member:
+    brief: >-
+      {log-tail} to see why it does not finish the round.
     step: >-
       {log:submitted partial|partial|error|panicked}.
     action: {inspect: log}
@@ -234,10 +243,16 @@ remedies:
       action: {inspect: [relay, network], of: all}
   round-stall.note: >-
     Meanwhile publishers may report ConnectTimeout, which the client library also reports for a wrong instance name.
-  leader-multiple.note: >-
-    Do not change ZIPNET_COMMITTEE_SECRET: that creates a new committee group and hides the split instead of resolving it.
-  rival-leader.note: >-
-    Do not change ZIPNET_COMMITTEE_SECRET: that creates a new committee group and hides the split instead of resolving it.
+  leader-multiple.note:
+    step: >-
+      Rule out clock skew between the servers (`chronyc tracking`).
+      Do not change ZIPNET_COMMITTEE_SECRET: that creates a new committee group and hides the split instead of resolving it.
+    action: {inspect: clock, of: voters}
+  rival-leader.note:
+    step: >-
+      Rule out clock skew between the servers (`chronyc tracking`).
+      Do not change ZIPNET_COMMITTEE_SECRET: that creates a new committee group and hides the split instead of resolving it.
+    action: {inspect: clock, of: voters}
   quorum-lost.note:
     - if: [quorum-lost, member-down]
       unless: [partition, bond-missing, attestation-refused]

@@ -93,6 +93,9 @@ rules:
     summary: The committee has a server that is not watched
     description: The servers have bonds to more peers than the agent's configuration has, so the faults of one go unnoticed.
     blind-spot: none
+    brief: >-
+      Find out who added a server, and add it to the agent's configuration. If nobody did, keep the logs and escalate: it has the
+      committee's secret.
     remedy: >-
       If you added a server, add it to the members of {cluster} in the agent's configuration, and reload. If you leave servers out on purpose,
       set the parameter committee-size. If nobody added one, keep the logs and escalate this as a security incident: it has the committee's secret.

@@ -25,7 +25,7 @@ causes:
     remedy:
       - if: [detail.says]
         brief: &crash-loop-brief >-
-          {exit-log}. Keep its database and RocksDB directories.
+          {crash-log} to see why it exits. Keep its database and RocksDB directories.
         step: "{member} reported: {detail.says}. To find out why it keeps exiting, {exit-log}. Keep its database and RocksDB directories."
         action: {inspect: log}
       - brief: *crash-loop-brief
@@ -108,16 +108,23 @@ remedies:
     - step: *affected
       action: {inspect: status}
   batches-uncommitted:
+    brief: >-
+      Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s {url}`, to see whether {member} or the main node is
+      behind.
     step: >-
       Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
       node. Otherwise check the main node's tree, eth_tx_aggregator and eth_tx_manager, its L1 endpoint and the balance of its operator accounts.
     action: {inspect: [status, upstream]}
   batches-unproven:
+    brief: >-
+      Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s {url}`, to see whether {member} or the main node is behind.
     step: >-
       Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
       node. Otherwise check the provers, then the main node's eth_tx_manager and the balance of its operator accounts.
     action: {inspect: [status, upstream]}
   batches-unexecuted:
+    brief: >-
+      Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s {url}`, to see whether {member} or the main node is behind.
     step: >-
       Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
       node. Otherwise check the chain's execution delay, then the main node's eth_tx_manager and the balance of its operator accounts.

@@ -49,7 +49,7 @@ remedies:
     action: {repair: agent}
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
-      brief: Check the network between the {detail.sides}, and the disk of {member} (`df`).
+      brief: Check the network and the firewall between {detail.between}. If they are fine, check the disk of {member} (`df`).
       check:
         - &sides >-
           Check the network between the {detail.sides}: both ports of each `server.N` line in zoo.cfg, usually 2888 and 3888. If they
@@ -58,10 +58,11 @@ remedies:
       step: &majority Do not restart servers on the majority side.
       action: [{inspect: network, of: voters}, {inspect: disk}]
     - if: [detail.majority=true]
+      brief: Check the network and the firewall between {detail.between}.
       check: *sides
       step: *majority
       action: {inspect: [network, log], of: voters}
-    - brief: Check the network between the {detail.sides}, and then every disk (`df`).
+    - brief: Check the network and the firewall between {detail.between}. If they are fine, check every disk (`df`).
       check:
         - *sides
         - "If they are connected, check every transaction log disk with `df`, because a leader that cannot write steps down."
@@ -73,6 +74,7 @@ remedies:
       step: Start {detail.needed} to restore quorum. {start}.
       action: {start: needed}
     - if: [detail.voter=false]
+      brief: Start {member} on {host}, unless `zkCli.sh config` no longer lists it.
       step: >-
         {member} is not a voter: it is an observer, or it was removed. If `zkCli.sh config` does not list it, it cannot start, so take it
         out of the agent's configuration. If it is listed, {start}.
@@ -90,9 +92,9 @@ remedies:
     then: {start: member}
   member-frozen:
     check: "{process-state}. A long garbage collection or swapping also stops a server, so check `vmstat 1`."
-    step: If it does not resume, {restart}.
+    step: If it is stopped, resume it with `kill -CONT PID`. If it does not resume, {restart}.
     action: {inspect: [process, memory]}
-    then: {restart: member}
+    then: [{run: resume-process}, {restart: member}]
   member-not-rejoined:
     brief: Check that {member} and the other servers reach each other's election and quorum ports, usually 3888 and 2888.
     check: >-
@@ -109,6 +111,8 @@ remedies:
     step: "Do not restart other servers: {member} confirms no write, so the quorum may need them all."
     action: {inspect: disk}
   disk-slow:
+    brief: >-
+      Check what else writes to the disk of {member}: run `iostat -x 1 5` on {host}.
     check: Run `iostat -x 1 5` on {host}.
     step: Give the transaction log of {member} a disk of its own with `dataLogDir`.
     action: {inspect: disk}

@@ -142,10 +142,12 @@ rules:
     worsened-by-restart: none
     summary: "{member} rejects client connections"
     description: An address has reached maxClientCnxns, or the server has reached maxCnxns or its connection throttle.
+    brief: Search the log of {member} for "Too many", which names the client or the limit.
     remedy: >-
       Search the log of {member} for "Too many connections", which names the address. Fix that client if it leaks connections; if many
       clients share the address, raise `maxClientCnxns` in zoo.cfg. If the log says "Too many open files" instead, raise LimitNOFILE.
-    action: [{inspect: log}, {repair: connections}]
+    then: {repair: connections}
+    action: {inspect: log}
     explains: [client-check-failing]
     blind-spot: /commands/monitor has this counter only with the default or the Prometheus metrics provider.
   file-descriptors-low:

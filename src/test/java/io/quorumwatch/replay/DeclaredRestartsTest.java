@@ -114,6 +114,8 @@ class DeclaredRestartsTest {
                                 .replace("profile: etcd", "profile: mine"));
         return Replayed.of(FROZEN_MAJORITY, TestClusters.loadAll(config)).incidents().stream()
                 .filter(incident -> !incident.resolved())
+                // The restart is approved once the members have hung for 30 s.
+                .filter(incident -> incident.at().isBefore(incident.openedAt().plusSeconds(20)))
                 .flatMap(incident -> incident.causes().stream())
                 .filter(cause -> cause.cause().equals("member-frozen")
                         && cause.proven()

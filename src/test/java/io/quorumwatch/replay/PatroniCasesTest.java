@@ -141,6 +141,6 @@ class PatroniCasesTest {
                         .incidentAt(28)
                         .firstCause()
                         .next())
-                .startsWith("If Patroni is being stopped");
+                .startsWith("Check whether Patroni is being stopped");
     }
 }

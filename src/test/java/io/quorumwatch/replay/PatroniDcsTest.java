@@ -6,17 +6,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.health.restart.WatchedDcs;
+import io.quorumwatch.incident.diagnosis.Case;
+import io.quorumwatch.incident.diagnosis.CauseTracker;
+import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -107,6 +114,25 @@ class PatroniDcsTest {
     void theConfigurationOfARecordingLoadsWithoutTheDcs() throws InvalidConfigException {
         assertThat(parse(RecordedConfig.of(cluster("dcs: store"), List.of())).parameters())
                 .isEqualTo(cluster("").parameters());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no-leader, true", "writes-failing, true", "cannot-see, false", "stale, false"})
+    void onlyADcsThatIsProvenDownIsTheCause(String reason, boolean down) throws InvalidConfigException {
+        ComponentHealth service =
+                new ComponentHealth("store/service", HealthStatus.NOT_READY, reason, START, NOW, true, Map.of());
+        DcsHealth dcs = new WatchedDcs(Aggregate.of(new TreeMap<>(Map.of(service.name(), service)), NOW, Map.of()));
+        ClusterState state = watch("dcs: store").snapshot().state();
+        CaseFile file = new CaseFile(state.plan());
+        boolean unused = file.read(state);
+        Case leaderless = Case.of("patroni", 3).fires("leader-absent");
+
+        RankedCause first = new CauseTracker(file, ErrorBarrier.NONE)
+                .causes(leaderless.file().verdicts().firing(leaderless.now()), Map.of(), dcs, NOW)
+                .get(0);
+
+        assertThat(first.cause().equals("dcs-down")).isEqualTo(down);
+        assertThat(first.firstStep().text().startsWith("Repair store first")).isEqualTo(down);
     }
 
     private static String step(String key, String parameters) throws InvalidConfigException {

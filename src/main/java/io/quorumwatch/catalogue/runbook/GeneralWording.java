@@ -8,6 +8,10 @@ final class GeneralWording {
 
     /** Details whose name alone does not read well where the remedies use it. */
     private static final Map<String, String> PHRASES = Map.ofEntries(
+            Map.entry("between", "the affected members"),
+            Map.entry("candidate", "the replica with the least lag"),
+            Map.entry("expiry", "it expires"),
+            Map.entry("loss", "any writes that were not replicated"),
             Map.entry("clusters", "the affected clusters"),
             Map.entry("condition", "the firing condition"),
             Map.entry("error", "the incident shows the error"),

@@ -115,6 +115,18 @@ final class MemberCommands {
                 : "run `kubectl describe pod " + pod + "` and `kubectl logs --previous --tail=50 " + pod + "`";
     }
 
+    /** With {@code crashed}, the log of a pod's previous container. */
+    String logTail(boolean crashed) {
+        String read = "read the end of the log of " + name;
+        if (pod != null) {
+            return read + " with `kubectl logs " + (crashed ? "--previous " : "") + "--tail=100 " + pod + "`";
+        }
+        if (unit != null) {
+            return read + onHost() + " with `journalctl -u " + unit + " -n 100`";
+        }
+        return logFile != null ? read + " with `tail -n 100 " + logFile + "`" : read + onHost();
+    }
+
     String log(String pattern) {
         String search = "search the log of " + name;
         if (pod != null) {

@@ -32,7 +32,7 @@ public final class StepTemplate {
     private static final Set<String> VALUES =
             Set.of("member", "host", "url", "cluster", "profile", "leader-name", "threshold");
     private static final Set<String> CLAUSES =
-            Set.of("restart", "start", "process-state", "exit-log", "inspect", "certificate");
+            Set.of("restart", "start", "process-state", "exit-log", "log-tail", "crash-log", "inspect", "certificate");
     /** An aside that only quotes a value, such as " (now {url})". */
     private static final Pattern ASIDE = Pattern.compile(" \\((?:now )?\\{([a-z][a-z0-9_.-]*)}\\)");
 
@@ -147,6 +147,8 @@ public final class StepTemplate {
             case "start" -> commands.start();
             case "process-state" -> commands.processState();
             case "exit-log" -> commands.exitLog();
+            case "log-tail" -> commands.logTail(false);
+            case "crash-log" -> commands.logTail(true);
             case "inspect" -> commands.inspect(plan.cluster().profile());
             case "certificate" -> commands.certificate();
             case "log" -> parts.length == 2 ? commands.log(parts[1]) : null;

@@ -2,6 +2,7 @@ package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.Aggregate;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,16 @@ public interface DcsHealth {
     /** Why the cluster is not known to serve; null if it serves. */
     @Nullable
     String doubt(String cluster);
+
+    /** Whether the cluster is proven not to serve, which is more than a doubt. */
+    default boolean isDown(String cluster) {
+        return false;
+    }
+
+    /** The cluster that this one names as its DCS; null if it names none. */
+    static @Nullable String nameIn(WatchPlan plan) {
+        return plan.cluster().parameters().values().get("dcs") instanceof String name ? name : null;
+    }
 
     /** Reads the components of the cluster, which do not depend on whether it is critical. A cluster without any is unknown. */
     static DcsHealth in(HealthReport report) {

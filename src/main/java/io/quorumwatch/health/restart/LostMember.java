@@ -37,7 +37,8 @@ record LostMember(
     /** The conditions that {@code tolerated} accepts do not block the restart. */
     record Proof(Kind kind, Predicate<Verdict> tolerated) {}
 
-    Optional<Proof> prove() {
+    /** Once rounds have stalled, a responding member whose fault is {@code diagnosed} need not fail for long, because that fault is no flap. */
+    Optional<Proof> prove(boolean diagnosed) {
         if (!quorum.replicas().contains(target)) {
             return isUnresponsiveOutsider()
                     ? Optional.of(new Proof(Kind.NO_VOTE, verdict -> !conditions.isDataAtRisk(verdict)))
@@ -47,7 +48,9 @@ record LostMember(
         if (quorum.connected(staying) < quorum.majority() || otherLeaders() != 1) {
             return Optional.empty();
         }
-        boolean failed = !now.isBefore(quorum.targetFailureConfirmedAt());
+        Instant confirmedAt = quorum.targetFailureConfirmedAt();
+        boolean failed = !now.isBefore(confirmedAt)
+                || (diagnosed && conditions.roundsAreStalled() && target.up() && !confirmedAt.equals(Instant.MAX));
         if (quorum.unreliable().isEmpty() && (failed || isHidden())) {
             return Optional.of(new Proof(failed ? Kind.FAILING : Kind.HIDDEN, this::followsFromTarget));
         }

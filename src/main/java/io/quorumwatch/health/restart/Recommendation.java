@@ -45,6 +45,12 @@ final class Recommendation {
         return causes.stream().map(RankedCause::cause).distinct().toList();
     }
 
+    /** Whether a proven fault of the target itself needs its restart. */
+    boolean provesOwnFault() {
+        return causes.stream()
+                .anyMatch(cause -> cause.proven() && cause.subjects().contains(target.name()));
+    }
+
     boolean explains(Verdict verdict) {
         return causes.stream().anyMatch(cause -> cause.explains().contains(verdict.condition()));
     }

@@ -1,6 +1,7 @@
 package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
@@ -15,11 +16,17 @@ import java.util.Optional;
 
 /** Finds the first of the profile's repairs that a member needs. These restarts are approved without a quorum check. */
 record Repairs(
-        ClusterState state, ObservedMember target, RestartQuorum quorum, RestartConditions conditions, Instant now) {
+        ClusterState state,
+        ObservedMember target,
+        RestartQuorum quorum,
+        RestartConditions conditions,
+        Recommendation recommendation,
+        Instant now) {
 
     Optional<Repair> needed() {
         return RestartPolicy.of(state.plan().catalogue()).repairs().stream()
-                .filter(repair -> target.up() && needs(repair))
+                .filter(repair ->
+                        repair.fault() == Fault.UNRESPONSIVE ? hangsInAnOutage() : target.up() && needs(repair))
                 .findFirst();
     }
 
@@ -28,12 +35,33 @@ record Repairs(
         return target.checks().stream().anyMatch(check -> check.fault() == ClientCheck.Fault.CERTIFICATE_EXPIRED);
     }
 
-    /** Whether the verdict does not block the repair. Peers that crash on an expired certificate leave conditions unknown each time. */
+    /**
+     * Whether the verdict does not block the repair. In an outage, neither does a condition that is over, or that is unknown while a peer is
+     * down, as at each of its crashes. An active one that puts data at risk does, unless the repair lists it.
+     */
     boolean tolerates(Repair repair, Verdict verdict) {
-        return repair.despite().contains(verdict.condition())
-                || (repair.fault() == Fault.CERTIFICATE_EXPIRED
-                        && verdict.state() == VerdictState.UNKNOWN
-                        && !quorum.voters().stream().allMatch(ObservedMember::up));
+        if (repair.despite().contains(verdict.condition())) {
+            return true;
+        }
+        boolean hiddenByCrash = verdict.state() == VerdictState.UNKNOWN
+                && !quorum.voters().stream().allMatch(ObservedMember::up);
+        if (hiddenByCrash && (repair.fault() == Fault.CERTIFICATE_EXPIRED || repair.fault() == Fault.UNRESPONSIVE)) {
+            return true;
+        }
+        return state.service(now).fails()
+                && !conditions.isDataAtRisk(verdict)
+                && ((verdict.recovering() && verdict.severity() != Severity.CRITICAL)
+                        || (hiddenByCrash && quorum.voters().stream().noneMatch(Repairs::mayLeadUnseen)));
+    }
+
+    /** When a majority hangs, each would otherwise wait for the others.  */
+    private boolean hangsInAnOutage() {
+        return recommendation.provesOwnFault()
+                && !target.up()
+                && state.service(now).fails()
+                && state.leaders(now).isEmpty()
+                && state.picture(now).presence(target.name()).isGone()
+                && !now.isBefore(quorum.targetFailureConfirmedAt());
     }
 
     private boolean needs(Repair repair) {

@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** Runs the checks behind one {@link RestartAdvice}, in order. The first that applies decides. */
 final class RestartCheck {
 
-    /** The parameter that names the cluster's DCS. */
-    private static final String DCS = "dcs";
-
     private final ClusterState state;
     private final DcsHealth dcsHealth;
     private final RestartConditions conditions;
@@ -61,7 +58,7 @@ final class RestartCheck {
         providers = new Providers(state, now);
         policy = RestartPolicy.of(state.plan().catalogue());
         recommendation = new Recommendation(causes, state, member, quorum, now);
-        repairs = new Repairs(state, member, quorum, conditions, now);
+        repairs = new Repairs(state, member, quorum, conditions, recommendation, now);
         this.causes = causes;
         text = new RestartText(state, member, quorum, now);
     }
@@ -118,7 +115,7 @@ final class RestartCheck {
         }
         Predicate<Verdict> tolerated =
                 verdict -> (recommendation.explains(verdict) && !conditions.isDataAtRisk(verdict))
-                        || allowed.stream().anyMatch(repair -> repair.despite().contains(verdict.condition()));
+                        || allowed.stream().anyMatch(repair -> repairs.tolerates(repair, verdict));
         return recommendation
                 .voterThatStoppedRounds(conditions)
                 .map(changed -> advice(Reason.PROFILE_CONSTRAINT, List.of(changed), text.spreads(changed)))
@@ -212,7 +209,7 @@ final class RestartCheck {
     }
 
     private @Nullable String dcs() {
-        return state.plan().cluster().parameters().values().get(DCS) instanceof String name ? name : null;
+        return DcsHealth.nameIn(state.plan());
     }
 
     private Optional<RestartAdvice> checkSuccession() {
@@ -274,17 +271,19 @@ final class RestartCheck {
     }
 
     private Optional<RestartAdvice> checkLost() {
-        return new LostMember(state, target, quorum, conditions, now).prove().map(proof -> {
-            if (proof.kind() == LostMember.Kind.NO_VOTE) {
-                return checkConditions(proof.tolerated()).orElseGet(this::nonVoter);
-            }
-            return checkRejoin(proof.tolerated())
-                    .or(this::checkRoles)
-                    .or(this::checkService)
-                    .orElseGet(() -> proof.kind() == LostMember.Kind.HIDDEN
-                            ? advice(Reason.TOLERATED, List.of(), text.hidden())
-                            : advice(Reason.ALREADY_FAILING, List.of()));
-        });
+        return new LostMember(state, target, quorum, conditions, now)
+                .prove(recommendation.provesOwnFault())
+                .map(proof -> {
+                    if (proof.kind() == LostMember.Kind.NO_VOTE) {
+                        return checkConditions(proof.tolerated()).orElseGet(this::nonVoter);
+                    }
+                    return checkRejoin(proof.tolerated())
+                            .or(this::checkRoles)
+                            .or(this::checkService)
+                            .orElseGet(() -> proof.kind() == LostMember.Kind.HIDDEN
+                                    ? advice(Reason.TOLERATED, List.of(), text.hidden())
+                                    : advice(Reason.ALREADY_FAILING, List.of()));
+                });
     }
 
     /** It comes last, because the other reasons name the member or condition at fault. */

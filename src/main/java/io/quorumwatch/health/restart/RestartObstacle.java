@@ -80,7 +80,12 @@ public record RestartObstacle(String member, String text, List<Action> actions) 
 
     /** What a message says instead of the restart. */
     public String step() {
-        return text + " Do not restart " + member + " until it is approved.";
+        return warning() + " " + text;
+    }
+
+    /** What a message adds to a step that only may restart the member. */
+    public String warning() {
+        return "Do not restart " + member + " yet.";
     }
 
     /** What follows a procedure that has the restart. */

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Restarts;
@@ -31,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -46,6 +48,7 @@ final class CauseReport {
     private final Instant now;
     private final StepRenderer renderer;
     private final FirstSteps firstSteps;
+    private final OutageSteps outage;
     private final RestartGate gate;
     private final List<List<String>> restartChoices = new ArrayList<>();
 
@@ -60,6 +63,7 @@ final class CauseReport {
         this.gate = gate;
         this.file = file;
         this.now = now;
+        outage = new OutageSteps(file, now);
         renderer = new StepRenderer(file, now);
         firstSteps = new FirstSteps(file, gate, now);
     }
@@ -123,6 +127,7 @@ final class CauseReport {
         List<Candidate> causes = group.stream()
                 .map(Entry::cause)
                 .sorted(Comparator.comparing((Candidate cause) -> !QuorumFacts.restoresService(cause.step()))
+                        .thenComparing(this::restartsLast)
                         .thenComparing(this::isRefused))
                 .toList();
         List<Instruction> parts = new ArrayList<>(List.of(steps(causes)));
@@ -140,13 +145,29 @@ final class CauseReport {
             }
         }
 
+        Optional<Step> check = outage.checkBefore(causes.get(0));
+        if (check.isPresent()) {
+            parts.add(0, renderer.render(check.get()));
+            return new Procedure(Instruction.join(parts), firstSteps.of(check.get(), noted), false);
+        }
         Remedy first = remedy(causes.get(0));
         List<Step> alike = causes.stream()
                 .filter(cause -> remedy(cause).equals(first))
                 .map(Candidate::step)
                 .toList();
-        return new Procedure(
-                Instruction.join(parts), firstSteps.of(first, alike, noted), QuorumFacts.restoresService(alike.get(0)));
+        Instruction brief = firstSteps.of(first, alike, noted);
+        return new Procedure(Instruction.join(parts), brief, outage.restores(causes.get(0), brief));
+    }
+
+    /** The profile protects the member's role, such as Netsy's Elector, so its peers restart before it. */
+    private boolean restartsLast(Candidate cause) {
+        MemberCase member = file.member(cause.step().member());
+        return member != null
+                && remedy(cause).restarts() == Restarts.MEMBER
+                && RestartPolicy.of(file.plan().catalogue()).refusals().stream()
+                        .anyMatch(refusal -> !refusal.anyMember()
+                                && member.history().observed().signals().get(refusal.signal())
+                                        > refusal.above().in(file.plan()));
     }
 
     private boolean isRefused(Candidate cause) {
@@ -276,7 +297,8 @@ final class CauseReport {
         boolean down = file.state().service(now).fails();
         String progress = down ? "" : "This fault ended at " + Fact.time(ended) + ". ";
         Step watch = Step.of(down ? "unknown.cluster-waiting" : "unknown.recovering");
-        Instruction watching = firstSteps.of(renderer.select(watch), List.of(watch), List.of());
+        Instruction watching = firstSteps.of(
+                outage.separatingCheck().or(() -> linkCheck(firing)).orElse(watch), List.of());
         for (Entry other : all) {
             if (other.role() == Role.FAULT && other.cause().isProven()) {
                 return new Procedure(
@@ -310,6 +332,15 @@ final class CauseReport {
                 renderer.render(watch),
                 followUp(group.get(0).cause())));
         return new Procedure(whole, watching, false);
+    }
+
+    /** A message that reports a lost link needs a step for it, even if the link is expected to return. */
+    private static Optional<Step> linkCheck(List<Verdict> firing) {
+        return firing.stream()
+                .filter(verdict -> !verdict.recovering()
+                        && (Condition.PARTITION.isOf(verdict) || Condition.BOND_MISSING.isOf(verdict)))
+                .findFirst()
+                .map(verdict -> Step.about(verdict.condition() + Runbook.FIRST, verdict));
     }
 
     /** A critical symptom needs a review even after it has ended, unless it is the very fault that was repaired. */

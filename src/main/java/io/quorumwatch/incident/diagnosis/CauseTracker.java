@@ -101,7 +101,7 @@ public final class CauseTracker {
         List<Verdict> firing = active.stream()
                 .filter(verdict -> !Condition.CLUSTER_NOT_READY.isOf(verdict))
                 .toList();
-        List<TrackedCause> competing = update(firing, now);
+        List<TrackedCause> competing = update(firing, dcs, now);
         addUnknown(competing, firing, now);
         active.stream()
                 .filter(verdict -> Condition.CLUSTER_NOT_READY.isOf(verdict) && !notReady.isEmpty())
@@ -125,8 +125,9 @@ public final class CauseTracker {
     }
 
     /** Applies the present evidence, and returns the causes that compete for the conditions. */
-    private List<TrackedCause> update(List<Verdict> firing, Instant now) {
+    private List<TrackedCause> update(List<Verdict> firing, DcsHealth dcs, Instant now) {
         List<Hypothesis> hypotheses = Diagnoses.of(file.plan().catalogue()).consider(file, now, barrier);
+        hypotheses.addAll(new DcsDiagnosis(dcs).consider(file, now));
         hypotheses.removeIf(this::contradictsJournal);
         Proposal proposal = new Proposal(file, hypotheses, firing, now);
         proposal.candidates()

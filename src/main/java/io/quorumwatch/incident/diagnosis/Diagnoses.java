@@ -29,6 +29,7 @@ public final class Diagnoses {
             new StandstillDiagnosis(),
             new StuckLeaderDiagnosis(),
             new RestartDiagnosis(),
+            new CrashDiagnosis(),
             new GroupDiagnosis(),
             new MembershipDiagnosis(),
             new CertificateDiagnosis(),

@@ -12,6 +12,8 @@ record Evidence(List<String> supporting, List<String> against, List<String> unkn
 
     static final Evidence NONE = observed(List.of());
 
+    private static final String EARLIER = "earlier: ";
+
     static Evidence observed(List<String> facts) {
         return new Evidence(facts, List.of(), List.of());
     }
@@ -32,6 +34,16 @@ record Evidence(List<String> supporting, List<String> against, List<String> unkn
                 List.of(),
                 texts(hypothesis.required(), Truth.FALSE),
                 hypothesis.isNotSo() ? List.of() : texts(hypothesis.required(), Truth.UNKNOWN));
+    }
+
+    /** Marks the supporting facts as no longer observed. Those from the journal may have the mark already. */
+    Evidence inThePast() {
+        return new Evidence(
+                supporting.stream()
+                        .map(fact -> fact.startsWith(EARLIER) ? fact : EARLIER + fact)
+                        .toList(),
+                against,
+                unknown);
     }
 
     Evidence plus(Evidence other) {

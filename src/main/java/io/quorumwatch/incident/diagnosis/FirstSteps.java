@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Restarts;
@@ -29,6 +30,10 @@ final class FirstSteps {
         this.gate = gate;
     }
 
+    Instruction of(Step step, List<Verdict> noted) {
+        return of(renderer.select(step), List.of(step), noted);
+    }
+
     /**
      * Returns the first step of the remedy.
      *
@@ -43,7 +48,10 @@ final class FirstSteps {
         if (notes.text().isEmpty()) {
             return gated(own, steps.get(0));
         }
-        return own.restartChoices().isEmpty() ? Instruction.join(List.of(notes, own)) : notes;
+        // Starting a member would contradict the note that fences it.
+        boolean fences = notes.actions().stream().anyMatch(action -> action.kind() == Action.Kind.STOP)
+                && !QuorumFacts.restoresService(steps.get(0));
+        return own.restartChoices().isEmpty() && !fences ? Instruction.join(List.of(notes, own)) : notes;
     }
 
     private Instruction withoutNotes(Remedy remedy, List<Step> steps) {
@@ -75,6 +83,6 @@ final class FirstSteps {
         return Instruction.join(List.of(
                 renderer.restartWarning(first, step),
                 first,
-                Instruction.of(obstacle.map(RestartObstacle::caveat).orElse(""))));
+                Instruction.of(obstacle.map(RestartObstacle::warning).orElse(""))));
     }
 }

@@ -12,6 +12,8 @@ import io.quorumwatch.desk.evidence.MissingEdges;
 import io.quorumwatch.desk.evidence.Truth;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -109,6 +111,8 @@ final class NetworkDiagnosis {
                         Map.of(
                                 "sides",
                                 sides(file, shape, inPart, twoSides),
+                                "between",
+                                between(file, shape.parts()),
                                 "cut_off",
                                 cutOff != null,
                                 "majority",
@@ -139,6 +143,13 @@ final class NetworkDiagnosis {
             return "ends of " + Fact.list(shape.missingEdges());
         }
         return shape.fragments() == null ? "members" : "partitions " + shape.fragments();
+    }
+
+    private static String between(CaseFile file, List<List<String>> parts) {
+        return parts.size() == 2
+                ? Fact.list(Collections.min(parts, Comparator.comparingInt(List::size))) + " and the other "
+                        + file.term("members")
+                : "all " + file.term("members");
     }
 
     /** The members that came back recently, if all other members are connected to each other. */

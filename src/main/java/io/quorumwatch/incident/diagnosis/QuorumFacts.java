@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ServiceNeeds;
 import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
@@ -29,8 +30,12 @@ final class QuorumFacts {
         return step.details().containsKey(WITH_HOSTS);
     }
 
-    /** Adds the detail {@code needed} or {@code all_needed}, which names the members to start, if the step's member is among them. */
+    /** Adds the detail {@code needed}, {@code all_needed} or {@code last_primary}, which names the members to start, if the step's member is among them. */
     static Step withNeededVoters(Step step, CaseFile file, Instant now) {
+        String member = step.member();
+        if (member == null || CrashDiagnosis.loops(file, member, now)) {
+            return step;
+        }
         if (file.plan().serviceNeeds().everyMember()) {
             List<String> all = stopped(new Providers(file.state(), now).awaited());
             return all.size() > 1 && all.contains(step.member())
@@ -40,10 +45,19 @@ final class QuorumFacts {
         Picture picture = file.state().picture(now);
         Quorum quorum = picture.quorum();
         Voters voters = quorum.voters();
+        List<String> stopped = stopped(voters.configured());
+        if (!quorum.applies() && file.plan().serviceNeeds().kind() == ServiceNeeds.Kind.PRIMARY) {
+            // Any one member would restore service, but only the last primary is sure to have every write.
+            boolean allStopped =
+                    stopped.size() > 1 && stopped.size() == voters.configured().size();
+            return allStopped && member.equals(picture.leadership().last())
+                    ? needing(step, "last_primary", 1, List.of(member), file)
+                    : step;
+        }
         if (!quorum.applies() || voters.total() < 2 || (quorum.isHeld() && quorum.isShortByCount())) {
             return step;
         }
-        List<String> stopped = stopped(voters.configured());
+
         // A voter that only the agent cannot reach still votes.
         boolean lost = !voters.haveMajorityWithout(Presence::hasEnded) || file.stands(Condition.QUORUM_LOST);
         int needed = voters.shortfallWithout(voter -> !voter.runs() && voter.since() != null);

@@ -32,13 +32,16 @@ final class RestartDiagnosis implements Diagnosis {
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (MemberCase member : file.members()) {
             hypotheses.add(
-                    Starting.awaitsCredentials(file, member, now) ? starting(member) : restarted(file, member, now));
+                    Starting.awaitsCredentials(file, member, now)
+                            ? starting(file, member)
+                            : restarted(file, member, now));
         }
         return hypotheses;
     }
 
     /** The history counts a start only once a scrape succeeds. */
-    private static Hypothesis starting(MemberCase member) {
+    private static Hypothesis starting(CaseFile file, MemberCase member) {
+        boolean alone = !file.leaders().isEmpty() && file.runbook().remedies().containsKey(Starting.EMPTIED);
         Fact fact = Fact.observed(() -> member.name() + " refused connections at "
                 + time(member.port().refusedAt())
                 + ", and does not yet accept the credentials that it accepted before");
@@ -46,7 +49,7 @@ final class RestartDiagnosis implements Diagnosis {
                         Cause.MEMBER_RESTARTED,
                         member.name(),
                         List.of(fact),
-                        () -> Step.of("member-restarted.rejecting", member))
+                        () -> Step.of(alone ? Starting.EMPTIED : "member-restarted.rejecting", member))
                 .provenBy(List.of(fact));
     }
 

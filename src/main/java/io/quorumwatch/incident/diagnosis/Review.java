@@ -75,6 +75,8 @@ final class Review {
             }
         }
         entries.sort(Comparator.comparing(Entry::role)
+                // It only counts what other faults have done.
+                .thenComparing(entry -> entry.cause().is(Condition.OUTAGES_REPEATED.key()))
                 .thenComparingInt(entry -> -graph.weight(entry.leads().stream()
                         .filter(verdict -> !verdict.recovering())
                         .toList()))

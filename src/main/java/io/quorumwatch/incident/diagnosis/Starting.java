@@ -24,6 +24,9 @@ final class Starting {
     /** Whoever has not answered for so long, with a majority up, hardly just begins; where much is to be read from disk it still may. */
     private static final Duration TAKES = Duration.ofSeconds(60);
 
+    /** Only a system that replicates its tokens has this remedy. */
+    static final String EMPTIED = "member-restarted.emptied";
+
     private Starting() {}
 
     /** Whether it concerns the member at all: it is silent, and nothing shows that the process that listens now has ever been up. */
@@ -37,22 +40,25 @@ final class Starting {
      */
     static boolean awaitsCredentials(CaseFile file, MemberCase member, Instant now) {
         return rejectsCredentials(member)
-                && hasJustRestarted(member, now)
+                && hasJustRestarted(file, member, now)
                 && file.members().stream()
-                        .noneMatch(other -> rejectsCredentials(other) && !hasJustRestarted(other, now));
+                        .noneMatch(other -> rejectsCredentials(other) && !hasJustRestarted(file, other, now));
     }
 
     private static boolean rejectsCredentials(MemberCase member) {
         return member.look().failure() == ScrapeFailure.UNAUTHORIZED;
     }
 
-    private static boolean hasJustRestarted(MemberCase member, Instant now) {
+    /** While a peer accepts replicated tokens, time does not make them the suspect: the member may have come back without its data. */
+    private static boolean hasJustRestarted(CaseFile file, MemberCase member, Instant now) {
         Instant refused = member.port().refusedAt();
         MemberReading accepted = member.page();
         return refused != null
                 && accepted != null
                 && accepted.askedAt().isBefore(refused)
-                && now.isBefore(refused.plus(TAKES));
+                && (now.isBefore(refused.plus(TAKES))
+                        || (file.runbook().remedies().containsKey(EMPTIED)
+                                && file.committee().stream().anyMatch(MemberCase::answers)));
     }
 
     /** Whether such a member has had its time to start; never known to be so, but known not to be while it has not. */

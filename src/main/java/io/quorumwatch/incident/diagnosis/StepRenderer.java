@@ -10,6 +10,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.state.Link;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,11 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Selects the alternative of a remedy whose preconditions hold now, and fills in its placeholders. */
 final class StepRenderer {
+
+    private static final Pattern MINUTE = Pattern.compile("([\\d-]+)T(\\d\\d:\\d\\d)[\\d:.]*Z");
 
     private final CaseFile file;
     private final Preconditions preconditions;
@@ -115,6 +120,17 @@ final class StepRenderer {
                 .filter(remedy -> preconditions.allow(remedy, step));
     }
 
+    private static void addReadableForms(Map<String, Object> details) {
+        Link link = details.get("link") instanceof String name ? Link.parse(name) : null;
+        if (link != null) {
+            details.put("between", link.from() + " and " + link.to());
+        }
+        Matcher expiry = MINUTE.matcher(String.valueOf(details.get("expires_at")));
+        if (expiry.matches()) {
+            details.put("expiry", expiry.group(1) + " " + expiry.group(2) + " UTC");
+        }
+    }
+
     private Remedy general(Step step) {
         return find(Cause.UNKNOWN, step).orElseThrow();
     }
@@ -135,6 +151,7 @@ final class StepRenderer {
                 .orElseGet(() -> new MemberConfig("the member", "", null, MemberConfig.Access.PLAIN, null));
         Map<String, Object> details = new HashMap<>(step.details());
         details.putIfAbsent("condition", step.remedy().split("\\.", 2)[0]);
+        addReadableForms(details);
         if (member.pod() != null) {
             details.put("namespace", member.pod().namespace());
         }

@@ -151,6 +151,9 @@ final class TrackedCause {
             }
             evidenceGoneAt = phase == Phase.ENDED && !isSilent() ? now : null;
         }
+        if (phase == Phase.ENDED) {
+            evidence = evidence.inThePast();
+        }
         // A condition that is its own cause ends when it clears.
         boolean ownCondition = best.basis() == Basis.CONDITION || best.basis() == Basis.SYMPTOM;
         Step waiting = phase == Phase.ENDED && endedAt == null && !ownCondition ? whileNotServing(now) : null;

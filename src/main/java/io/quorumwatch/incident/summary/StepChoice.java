@@ -16,6 +16,8 @@ record StepChoice(IncidentSummary summary) {
         FENCING,
         /** Starting a member can overwrite the only good copy. */
         PROTECTS_DATA,
+        /** It says what the other way to restore service would lose, which a plain start does not. */
+        COSTLY_CHOICE,
         RESTORES_SERVICE,
         FAULT,
         GUESS,
@@ -65,17 +67,22 @@ record StepChoice(IncidentSummary summary) {
             return Urgency.ENDED;
         } else if (fences(cause)) {
             return Urgency.FENCING;
-        } else if (!summary.mayExplainImpact(cause)) {
+        } else if (cause.cause().equals(Condition.OUTAGES_REPEATED.key()) || !summary.mayExplainImpact(cause)) {
             return Urgency.SIDE_SYMPTOM;
         } else if (cause.guessed()) {
             return Urgency.GUESS;
         } else if (cause.equals(summary.cause()) && cause.explains().stream().anyMatch(summary::threatensData)) {
             return Urgency.PROTECTS_DATA;
         } else if (step != null && step.restores()) {
-            return Urgency.RESTORES_SERVICE;
+            return step.then().stream()
+                            .anyMatch(action ->
+                                    action.losesWrites() && !action.members().isEmpty())
+                    ? Urgency.COSTLY_CHOICE
+                    : Urgency.RESTORES_SERVICE;
         } else if (!pages(cause) && (pages(summary.cause()) || isChoreBesideFault(cause))) {
             return Urgency.SIDE_SYMPTOM;
         }
-        return summary.stated().contains(cause) ? Urgency.FAULT : Urgency.GUESS;
+        // A restated symptom must not displace a guess at its cause.
+        return cause.proven() && summary.stated().contains(cause) ? Urgency.FAULT : Urgency.GUESS;
     }
 }

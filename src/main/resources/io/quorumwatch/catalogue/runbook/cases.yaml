@@ -5,6 +5,7 @@
 .bad-response: its response cannot be read
 .configured: the configured group differs from that of the members
 .credentials: the agent cannot read its credentials
+.emptied: it rejects a token that its peers accept
 .exceeded: more has failed than the window covers
 .hidden: its peers still reach it
 .inferred: no metric proves it
@@ -31,6 +32,7 @@
 # By the detail in its `if` or `unless`.
 "accepting": new connections succeed again
 "all_needed": service needs several stopped members
+"last_primary": all have stopped, and it led last
 "needed": the quorum needs it
 "unanswered": new connections hang
 "cut_off": one member is cut off

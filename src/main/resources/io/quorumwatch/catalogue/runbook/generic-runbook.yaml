@@ -82,11 +82,13 @@ causes:
     proof: Members of a mesh keep their links to the unreachable ones, or the agent itself has missed scrapes or lacks a file.
     explains: [watcher-blind, watcher-paused, member-down, leadership, progress]
     remedy:
-      brief: Try {cluster} from another host. If it works, check the agent's network path to {url}.
+      brief: >-
+        Send {cluster} a request from another host. If it works, check the agent's network path to {url}. Otherwise check the
+        {term:members}' hosts and processes.
       check: >-
         Check the network and DNS on the agent's host (`ip route`, ping a member), and that no firewall blocks the port of {url}. Check the
         {term:cluster} from another host before you change anything in it.
-      action: {inspect: [clients, agent], of: voters}
+      action: [{inspect: [clients, agent], of: voters}, {inspect: [host, network, process], of: voters}]
   planned-work:
     summary: A maintenance window is open for the member or the {term:cluster}.
     proof: The window covers all firing conditions.
@@ -122,7 +124,8 @@ causes:
     explains: [member-down, watcher-blind]
     remedy:
       - if: [detail.accepted_before=true]
-        brief: &credentials-rejected-brief Try {member} from a client. Change the agent's credentials or TLS settings only if clients work.
+        brief: &credentials-rejected-brief >-
+          Send {member} a request from a client's host. Change the agent's credentials or TLS settings only if clients work.
         step: >-
           {member} accepted the agent's credentials before, so try it from a client. If clients work, check the credentials for {member} in the
           agent's configuration, and test them with `quorumwatch check --live FILE`.
@@ -158,7 +161,9 @@ causes:
     proof: The TLS error.
     explains: *unseen
     remedy:
-      brief: Try {member} from a client. If that fails too, repair its certificate or chain. Change the agent's `ca-file` only if clients work.
+      brief: >-
+        Send {member} a request from a client's host. If that fails too, repair its certificate or chain. Change the agent's `ca-file` only
+        if clients work.
       step: >-
         Try {member} from a client, with that client's own trust store. If it fails too, {certificate}, and that {member} sends its
         intermediate certificates. Only if clients work, add the new authority to `ca-file` under `tls` for {cluster} in the agent's configuration.
@@ -260,6 +265,7 @@ causes:
     proof: The Kubernetes API.
     explains: &pod [member-down, crash-loop, member-booting, connections-failing, split-brain-risk, connectivity, leadership, history, progress, rounds]
     remedy:
+      brief: Raise the memory limit of {member}, or reduce its load. `kubectl describe pod -n {detail.namespace} {member}` shows the limit.
       step: >-
         Compare the memory limit of {member} (`kubectl describe pod -n {detail.namespace} {member}`) with what it needs. Raise the limit, or
         reduce the load. If it has no limit, its node ran out of memory.
@@ -278,14 +284,30 @@ causes:
     remedy:
       step: Remove the obstacle that `kubectl describe pod -n {detail.namespace} {member}` shows. Keep the pod's volume.
       action: {repair: host}
+  members-crashing:
+    summary: Several {term:members} keep exiting and starting again, as when each new {term:leader} crashes.
+    proof: At least two voters have each started twice during the present outage.
+    explains: [member-down, crash-loop, member-booting, member-unstable, connections-failing, client-check-failing, watcher-blind, outages-repeated,
+               connectivity, leadership, progress]
+    remedy:
+      brief: "{crash-log} to see why it exits. Keep every {term:member}'s data."
+      step: >-
+        {exit-log}. If each new {term:leader} fails on the same request, stop the client that sends it, or undo the last upgrade. Also check
+        the free disk space and memory. Keep every {term:member}'s data.
+      action: {inspect: log}
+      then: {inspect: [log, disk, memory], of: detail.crashing}
   member-stopped:
-    summary: A member's port refuses connections and its peers have lost it.
+    summary: A member's port refuses connections, and no peer is known to reach it.
     proof: Its port refuses connections after it was seen running, or it announced its leave, and no peer keeps a link to it.
     explains: [member-down, connections-failing, split-brain-risk, connectivity, leadership, progress, rounds]
     remedy:
       - if: [detail.all_needed]
         brief: Start {detail.needed_with_hosts}.
         step: Start {detail.all_needed}, because service needs each of them. {start}.
+        action: {start: needed}
+      - if: [detail.last_primary]
+        brief: Start {detail.needed_with_hosts} first. It was the {term:leader}, and the others may lack its latest writes.
+        step: Start {member} before the others, which may lack its latest writes. {start}.
         action: {start: needed}
       - if: [detail.needed]
         brief: Start {detail.needed_with_hosts}.
@@ -318,9 +340,9 @@ causes:
           as a {term:follower}.
         action: {stop: member}
       - check: "{process-state}."
-        step: "If it does not resume, {restart}."
+        step: If it is stopped, resume it with `kill -CONT PID`. If it does not resume, {restart}.
         action: {inspect: process}
-        then: {restart: member}
+        then: [{run: resume-process}, {restart: member}]
   leader-stuck:
     summary: The {term:leader} answers no requests, but its {term:followers} still hear it, so they elect no other.
     proof: It does not respond, its followers keep it, and the client checks through them fail.
@@ -380,26 +402,29 @@ causes:
     proof: The agent saw several leaders during the start, and there still are or progress has stopped.
     explains: [connectivity, leadership, history, progress, rounds]
     remedy:
-      brief: Check that the members connect within a minute, and that one {term:leader} is left.
-      check: Wait one minute for the members to connect, then check that one {term:leader} is left and that the {term:cluster} makes progress.
+      brief: Check the network between the {term:members}. `quorumwatch status {cluster}` must show one {term:leader} within a minute.
+      check: Check that the members connect within a minute, that one {term:leader} is left and that the {term:cluster} makes progress.
       step: If it does not, restart them one at a time, each only when the previous one responds again.
-      action: {inspect: status, of: voters}
+      action: {inspect: [network, status], of: voters}
       then: {restart: voters}
   network-partition:
     summary: The members respond to the agent but are split into groups that cannot reach each other.
     explains: [member-degraded, connectivity, leadership, history, progress, rounds]
     remedy:
       - if: [detail.majority=true]
+        brief: Check the network and the firewall between {detail.between}.
         check: &sides Check the network between the {detail.sides} (ping, traceroute, firewall rules).
         step: Do not restart members on the majority side.
         action: {inspect: network, of: voters}
-      - check: *sides
+      - brief: Check the network and the firewall between {detail.between}.
+        check: *sides
         step: "Do not restart any member, because that does not reconnect them."
         action: {inspect: network, of: voters}
   link-cut:
     summary: Two members cannot reach each other, while the rest of the {term:cluster} is connected.
     explains: [connectivity, leadership, history, progress, rounds]
     remedy:
+      brief: Check the network and the firewall between {detail.between}, in both directions.
       check: Check the network between the two ends of {detail.link} (ping in both directions, firewall rules, routes).
       action: {inspect: network, of: detail.link}
   link-one-way:
@@ -415,16 +440,17 @@ causes:
       then: {inspect: configuration, of: [member, detail.receiver]}
   link-flapping:
     summary: The network of a member, or one link, keeps failing and returning.
-    explains: [member-down, member-degraded, connections-failing, proposals-failing, peer-round-trip-slow, connectivity, leadership, history, progress, rounds]
+    explains: [outages-repeated, member-down, member-degraded, connections-failing, proposals-failing, peer-round-trip-slow, connectivity, leadership, history, progress, rounds]
     remedy:
       - if: [detail.link]
-        brief: Check the link {detail.link} for packet loss with `mtr`.
+        brief: Check for packet loss between {detail.between} with `mtr`.
         check: >-
           Check the network between the two ends of {detail.link} for packet loss and changing routes (`mtr`), also with large packets
           (`ping -M do -s 1472`).
         step: &unstable Do not restart other members until it is stable.
         action: {inspect: network, of: detail.link}
-      - check: "Check the network of {member} on {host}: link resets (`ip -s link`, `dmesg | tail`) and packet loss (`mtr`)."
+      - brief: Check the network of {member} on {host} for link resets (`ip -s link`) and packet loss (`mtr`).
+        check: "Check the network of {member} on {host}: link resets (`ip -s link`, `dmesg | tail`) and packet loss (`mtr`)."
         step: *unstable
         action: {inspect: network}
   member-not-rejoined:
@@ -440,7 +466,7 @@ causes:
       then: {inspect: log}
   leader-interrupted:
     summary: All {term:followers} keep losing their {term:leader} together, as when its server crashes and recovers by itself.
-    explains: [member-degraded, connections-failing, proposals-failing, client-check-failing, connectivity, leadership, progress]
+    explains: [outages-repeated, member-degraded, connections-failing, proposals-failing, client-check-failing, connectivity, leadership, progress]
     remedy:
       brief: Check the log of {member} and `dmesg | tail` on {host} for crashed or killed processes.
       check: "{log:terminated|killed|panic|fatal|recovery}, and check `dmesg | tail` on {host} for processes killed for lack of memory. If neither shows a crash, check its network (`mtr`)."
@@ -448,15 +474,20 @@ causes:
       then: {inspect: network}
   member-starved:
     summary: A member is running but responds late or intermittently.
-    explains: [member-down, member-degraded, connections-failing, resources-outside-baseline, connectivity, leadership, history, progress, rounds]
+    explains: [outages-repeated, member-down, member-degraded, connections-failing, resources-outside-baseline, connectivity, leadership, history, progress, rounds]
     remedy:
-      check: Check whether {member} is short of CPU or memory on {host} (`top`, `vmstat 1`, `dmesg | tail`).
-      action: {inspect: [cpu, memory]}
+      brief: Check for packet loss to {member} with `mtr {host}`. If there is none, check its CPU and memory.
+      check: >-
+        Check for packet loss with `mtr {host}`, which looks the same. If there is none, check whether {member} is short of CPU or memory on
+        {host} (`top`, `vmstat 1`, `dmesg | tail`).
+      action: [{inspect: network}, {inspect: [cpu, memory]}]
   member-restarted:
     summary: A member restarted and is catching up.
     proof: Its port refused connections within the last minute, and it now rejects credentials that it accepted before.
     explains: [member-down, crash-loop, member-booting, connectivity, leadership, history, progress, rounds]
     remedy:
+      brief: >-
+        {crash-log} to see why it restarted.
       check: To find out why it restarted, {exit-log}.
       action: {inspect: log}
   disk-slow:
@@ -465,15 +496,17 @@ causes:
     when: [fsync-slow, backend-commit-slow]
     proven-by: [fsync-slow, backend-commit-slow]
     likelihood: likely
-    explains: [proposals-failing, connectivity, leadership, progress]
+    explains: [outages-repeated, proposals-failing, connectivity, leadership, progress]
     remedy:
+      brief: >-
+        Check what else writes to the disk of {member}: run `iostat -x 1 5` on {host}.
       check: Run `iostat -x 1 5` on {host} and check for other writers on the disk of {member}.
       action: {inspect: disk}
   network-slow:
     summary: Messages between members arrive late, as over a lossy or saturated link.
     when: [peer-round-trip-slow]
     likelihood: likely
-    explains: [proposals-failing, connectivity, leadership, progress]
+    explains: [outages-repeated, proposals-failing, connectivity, leadership, progress]
     remedy:
       check: Check for packet loss and full queues between {member} and its peers (`mtr`, `ss -ti`).
       action: {inspect: network}
@@ -527,21 +560,21 @@ causes:
         check: *port
         action: {inspect: [configuration, network]}
       - if: [detail.fault=timeout]
-        brief: Requests time out, so check the processes (`ps -eo pid,stat,args`) and the disk (`df`, `iostat -x 1 5`) of {member} on {host}.
+        brief: Check the processes (`ps -eo pid,stat,args`) and the disk (`df`, `iostat -x 1 5`) of {member} on {host}.
         check: >-
           {detail.error} Check the server processes of {member} on {host} (`ps -eo pid,stat,wchan,args`; state T is stopped), its disk (`df`,
           `iostat -x 1 5`, `dmesg | tail`), any synchronous standby or audit device that writes wait for, and the load from clients. {log:error|warn|timed out}.
         action: {inspect: [process, disk]}
         then: {inspect: [log, clients]}
       - brief: >-
-          {log:error|warn|timed out}.
+          {log-tail} to see why it fails requests.
         check: "{detail.error} Start from that error. {log:error|warn|timed out}."
         action: {inspect: log}
   unknown:
     summary: No known cause matches the evidence.
     remedy:
       brief: >-
-        {log:panic|error|warn|lost|rejected|timed out}.
+        {log-tail}, and look for errors.
       step: >-
         {log:panic|error|warn|lost|rejected|timed out}. Then see {detail.condition} in the runbook (`quorumwatch generate runbook`) and
         check the blind spots of {cluster}.
@@ -592,6 +625,7 @@ remedies:
     step: Correct the parameter `group` of {cluster} (now {parameter.group}), or leave it out so that the group is detected.
     action: {repair: agent}
   member-stopped.unconfirmed:
+    brief: Check that {member} is running on {host}, and listens at {url}.
     check: Check that {url} is the right address for {member}, and whether it is running.
     step: If it is not, {start}.
     action: {inspect: [agent, process]}
@@ -603,8 +637,7 @@ remedies:
       If you leave voters out on purpose, set the parameter committee-size.
     action: {repair: agent}
   member-stopped.removed:
-    brief: >-
-      {member} was removed from the {term:cluster}. Add it again, or take it out of the agent's configuration if that was intended.
+    brief: Add {member} to the {term:cluster} again. If its removal was intended, take it out of the agent's configuration instead.
     step: >-
       {member} is no longer in the {term:cluster}. If it failed, add it again or replace it. To accept the smaller {term:cluster}, take it out of
       the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
@@ -692,9 +725,9 @@ remedies:
   split-at-start.rivals:
     - if: [leader-multiple]
       brief: >-
-        If more than one {term:leader} is left after a minute, stop writes and save their logs and data. The full procedure then discards one
-        side's entries.
-      backup: Wait one minute for one {term:leader} to step down. If none does, save the logs and data of both sides.
+        Run `quorumwatch status {cluster}`. If it shows several {term:leaders} for a minute, stop writes and follow the full procedure,
+        which loses the entries of one side.
+      backup: Check whether one {term:leader} steps down within a minute. If none does, save the logs and data of both sides.
       destructive: Then restart {detail.leader} (SIGTERM). Entries that only its side committed are lost.
       action: {inspect: status, of: voters}
       then: [{run: backup, of: voters}, {restart: detail.rival, loses-writes: true}]
@@ -721,7 +754,7 @@ remedies:
     step: To see what is wrong with the response, {inspect}.
     action: {inspect: status}
   unknown.moved:
-    brief: &unknown-moved-brief Try {member} from a client, and check its listen address (`ss -ltn`) and the firewall on {host}.
+    brief: &unknown-moved-brief Check the listen address (`ss -ltn`) and the firewall of {member} on {host}, and whether clients reach it.
     step: >-
       Try {member} from a client. Its peers reach it, so it is running: check its listen address (`ss -ltn`) and the firewall on {host}. Only if
       clients work, correct the address of {member} in the agent's configuration (now {url}).
@@ -753,28 +786,37 @@ remedies:
       step: Check the disk (`iostat -x 1 5`) and CPU load of {member} on {host}, and its bandwidth to {leader-name}.
       action: {inspect: [disk, cpu, network]}
     - if: [detail.reason=stalled]
+      brief: Check that the disk of {member} on {host} completes writes (`iostat -x 1 5`). If it does, check its network.
       step: >-
         Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`), and that {leader-name} can
         connect to its peer port.
       action: {inspect: [disk, network]}
     - if: [detail.reason=starting]
-      step: "{member} has not finished starting. {log:error|warn|snapshot}."
+      brief: >-
+        {log-tail} to see why it does not serve.
+      step: >-
+        {member} runs, but does not serve yet. {log:error|warn|snapshot}.
       action: {inspect: log}
     - if: [detail.reason=unhealthy, detail.error]
+      brief: >-
+        {log-tail} to see why it does not serve.
       step: >-
         The client check through {member} fails: "{detail.error}". {log:error|warn|timed out}.
       action: {inspect: log}
     - if: [detail.reason=unhealthy]
+      brief: >-
+        {log-tail} to see why it does not serve.
       step: "{member} fails its own health check or accepts no new connections. {log:health|error|timed out}."
       action: {inspect: log}
     - if: [detail.reason=no-leader]
+      brief: Check that the other {term:members} are running and can reach {member}.
       step: "{member} is running and waits for a {term:leader}. Check that the other {term:members} are running and can reach it."
       action: {inspect: [process, network], of: voters}
     - step: Check that {member} is running on {host} and that its network is stable (`mtr`).
       action: {inspect: [process, network]}
   unknown.departed:
     brief: &unknown-departed-brief Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
-    step: "{detail.departed} is no longer in the agent's configuration. If that was intended, wait for its conditions to clear."
+    step: "{detail.departed} is no longer in the agent's configuration. If that was intended, its conditions clear by themselves."
     action: {inspect: status, of: voters}
   unknown.cluster-waiting:
     brief: *unknown-departed-brief
@@ -799,14 +841,16 @@ remedies:
     action: {inspect: log, of: voters}
   certificate-expiring:
     - if: [detail.client_certificate]
+      brief: Renew the agent's own client certificate (`tls.cert-file` of {cluster}) before {detail.expiry}.
       step: >-
         Renew the agent's own client certificate (`tls.cert-file` of {cluster}) before {detail.expires_at}, or its scrapes will be rejected.
         Afterwards run `quorumwatch check --live FILE`.
       action: {repair: agent}
     - if: [detail.client_port, detail.expires_at]
+      brief: Renew the certificate of the client port of {member} before {detail.expiry}, and make the server load it.
       step: The certificate of the client port of {member} is valid until {detail.expires_at}. Renew it, and make the server load the new one.
       action: {repair: certificates}
-    - brief: Renew the certificate of {member} before {detail.expires_at}.
+    - brief: Renew the certificate of {member} before {detail.expiry}.
       step: &renew Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
       action: {repair: certificates}
   certificate-expired.client-port:
@@ -819,13 +863,18 @@ remedies:
     - step: [*renew, "If that one is valid for longer, renew the agent's client certificate (`tls.cert-file`)."]
       action: {repair: certificates}
   split-brain-risk:
+    brief: >-
+      Keep clients away from {member}, or power off {host}: this former {term:leader} may still accept writes.
     step: *fence
     action: {stop: member}
   member-unstable:
+    brief: Read the log of {member} on {host} around each failure.
     step: >-
       Run `quorumwatch status {cluster}` to see why {member} does not serve, and read its log around each failure.
     action: {inspect: [status, log]}
   crash-loop:
+    brief: >-
+      {crash-log} to see why it keeps exiting, unless you restarted it yourself.
     step: To find out why it keeps exiting, {exit-log}. No action is needed if you restarted it yourself.
     action: {inspect: log}
   client-check-failing:
@@ -836,21 +885,27 @@ remedies:
         rejected too, raise the server's rate limit or stop the client that uses it up. Otherwise raise the limit for the agent's address.
       action: {inspect: clients}
     - if: [detail.reason=setup]
+      brief: >-
+        Correct the settings of the {detail.check} check, which has never passed through {member}: "{detail.error}".
       step: >-
         The {detail.check} check has never passed through {member}: "{detail.error}". Correct its settings, and test them with
         `quorumwatch check --live FILE`. If they are right, check that clients can use {member}.
       action: {repair: agent}
     - if: [detail.reason=locked]
+      brief: Find the session on {member} that locks the table or key of the agent's {detail.check} check.
       step: >-
         The {detail.check} check waits for a lock on its own table or key: "{detail.error}". Other clients need not be affected. Find the
         session that holds the lock on {member}.
       action: {inspect: clients}
     - if: [detail.reason=agent_only, detail.fault=access]
+      brief: >-
+        Check the credentials of the agent's {detail.check} check, which {member} denies while other clients write: "{detail.error}".
       step: >-
         Other clients write through {member}, but the {detail.check} check is denied: "{detail.error}". Check its credentials (`basic-auth` or
         `bearer-token-file`, also under `write-check`), and the permissions and limits of their user.
       action: {inspect: agent}
     - if: [detail.reason=agent_only]
+      brief: Check whether a new client can connect to {member}. The agent's {detail.check} check gets "{detail.error}".
       step: >-
         Other clients write through {member}, but the {detail.check} check fails: "{detail.error}". Check whether a new client can connect,
         from the agent's host and from another.
@@ -867,7 +922,7 @@ remedies:
   connections-failing:
     - if: [detail.accepting]
       brief: *unknown-departed-brief
-      step: New connections to {member} succeed again. Wait for the condition to clear.
+      step: New connections to {member} succeed again. The condition clears by itself.
       action: {inspect: status, of: voters}
     - if: [detail.unanswered]
       brief: Check whether {member} on {host} is at its file descriptor limit (/proc/PID/limits). Otherwise check the firewall.
@@ -876,9 +931,12 @@ remedies:
         /proc/PID/limits. At the limit, close the clients that leak connections (`ss -tn`) or raise LimitNOFILE. Otherwise check the firewall.
       action: {inspect: [connections, network]}
     - if: [detail.failure=tls]
+      brief: >-
+        {certificate}.
       step: 'New TLS connections fail: "{detail.error}". Clients may be affected too. {certificate}.'
       action: {inspect: certificates}
     - if: [detail.failure=dns]
+      brief: Check DNS on the agent's host with `getent hosts {host}`.
       step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
       action: {inspect: agent}
     - if: [detail.error]
@@ -935,6 +993,7 @@ remedies:
   leader-absent.first:
     step: &election Check that a majority of the {term:members} is running and that they can reach each other.
     action: {inspect: [process, network], of: voters}
+    then: {inspect: [log, disk], of: voters}
   election-fruitless.first:
     step: *election
     action: {inspect: [process, network], of: voters}

@@ -28,6 +28,7 @@ client-check-failing: the agent's test requests through {subjects} {are} failing
 planned-work: maintenance {is} in progress
 
 # Processes
+members-crashing: several {term:members} {are} restarting again and again
 member-stopped: "{subjects} {has} stopped"
 member-frozen: "{subjects} {is} unresponsive"
 member-starved: "{subjects} {is} responding late or not at all"

@@ -438,7 +438,7 @@ class RunbookNetworkTest {
                 .begins(SPLIT_AT_START, VERY_LIKELY)
                 .knows(SPLIT_AT_START, "rival leaders met at")
                 .guesses(SPLIT_AT_START)
-                .advises(SPLIT_AT_START, "wait one minute");
+                .advises(SPLIT_AT_START, "within a minute");
     }
 
     private static Case beginsWithTwoLeaders() {
@@ -473,9 +473,9 @@ class RunbookNetworkTest {
     @Test
     void aCommitteeThatHasJustMergedIsGivenItsTimeToMend() {
         Case merged = beginsWithTwoLeaders().leads("m1").passes(8).fires("round-stall");
-        merged.ranking().advises(SPLIT_AT_START, "wait one minute");
+        merged.ranking().advises(SPLIT_AT_START, "within a minute");
         merged.passes(60).ranking().advises(SPLIT_AT_START, "started split and has not recovered");
-        merged.calms("round-stall", null).fires("bond-missing").ranking().advises(SPLIT_AT_START, "wait one minute");
+        merged.calms("round-stall", null).fires("bond-missing").ranking().advises(SPLIT_AT_START, "within a minute");
     }
 
     /** Its own bonds are all that a refused member lacks for that. */
@@ -545,7 +545,7 @@ class RunbookNetworkTest {
                 .ranking()
                 .begins(SPLIT_AT_START, LIKELY)
                 .knows(SPLIT_AT_START, "since then: partition")
-                .advises(SPLIT_AT_START, "wait one minute");
+                .advises(SPLIT_AT_START, "within a minute");
     }
 
     /** One member is started later than the others, which wait for it. */

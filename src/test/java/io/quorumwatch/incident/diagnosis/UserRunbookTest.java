@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.runbook.Runbook;
@@ -46,6 +47,20 @@ class UserRunbookTest {
                 .with(List.of(ProfileFiles.read(file)))
                 .profile("mine")
                 .catalogue();
+    }
+
+    @Test
+    void aDestructiveOrLongRemedyWithoutABriefStaysBehindTheLink() throws Exception {
+        for (String remedy : List.of(
+                "[{if: [memory-high], backup: Copy it., destructive: Wipe it.}, Look.]", "Wipe it. ".repeat(50))) {
+            Case cluster = Case.of(load(RULE + "remedies:\n  memory-high: " + remedy + "\n"), 3)
+                    .firesFor("m2", "memory-high");
+
+            RankedCause cause = cluster.ledger.evaluate(cluster.now()).firstCause();
+
+            assertThat(cause.next()).contains("Wipe it.");
+            assertThat(cause.firstStep().text()).contains("full procedure").doesNotContain("Wipe");
+        }
     }
 
     @Test

@@ -1,0 +1,77 @@
+package io.quorumwatch.incident.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Action;
+import io.quorumwatch.bus.Action.Aspect;
+import io.quorumwatch.bus.FirstStep;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The choice of a step in modelled clusters. */
+class StepOrderTest {
+
+    @Test
+    void aKilledLeaderOutranksRepeatedOutages() {
+        Case cluster = Case.etcd(3)
+                .passes(30)
+                .fires("outages-repeated", null, Severity.PAGE, Map.of())
+                .refuses("m1")
+                .leads("m2")
+                .bonds(1, "m2", "m3")
+                .passes(10)
+                .firesFor("m1", "member-down");
+
+        assertThat(step(cluster).actions()).containsExactly(Action.of(Action.Kind.START, List.of("m1")));
+    }
+
+    @Test
+    void aFlappingLinkOutranksRepeatedOutages() {
+        Case cluster = Case.etcd(3).cuts().passes(60);
+        for (int flap = 0; flap < 3; flap++) {
+            cluster.link("m1", "m3", true).link("m3", "m1", true).passes(10);
+            cluster.link("m1", "m3", false).link("m3", "m1", false).passes(5);
+        }
+        cluster.fires("outages-repeated");
+
+        assertThat(step(cluster).actions())
+                .containsExactly(Action.of(Action.Kind.INSPECT, List.of("m1", "m3"), Aspect.NETWORK));
+    }
+
+    @Test
+    void lateResponsesLeadToTheNetworkBeforeTheCpu() {
+        Case cluster = Case.etcd(3);
+
+        assertThat(new StepRenderer(cluster.file(), cluster.now())
+                        .render(Step.of(Cause.MEMBER_STARVED))
+                        .actions())
+                .flatExtracting(Action::aspects)
+                .startsWith(Aspect.NETWORK, Aspect.CPU);
+    }
+
+    @Test
+    void theLastPrimaryStartsFirst() {
+        Case cluster = Case.of("patroni", 3)
+                .leads("m2")
+                .passes(30)
+                .refuses("m1", "m2", "m3")
+                .passes(60)
+                .firesFor("m1", "member-down")
+                .firesFor("m2", "member-down")
+                .firesFor("m3", "member-down")
+                .fires("quorum-lost");
+
+        assertThat(step(cluster).actions()).containsExactly(Action.of(Action.Kind.START, List.of("m2")));
+    }
+
+    private static FirstStep step(Case cluster) {
+        return new MessageComposer(new IncidentSummary(cluster.ledger.evaluate(cluster.now()), cluster.plan()))
+                .urgentCause()
+                .firstStep();
+    }
+}

@@ -1,0 +1,110 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Action;
+import io.quorumwatch.bus.Action.Aspect;
+import io.quorumwatch.bus.FirstStep;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.TestClusters;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** During a recorded outage, the message's step is the one that restores service. */
+@Tag("simulation")
+class OutageStepsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "lab/kill-majority, 30, member-stopped, START",
+        "lab-vault/sealed-standbys, 30, node-sealed, RUN",
+        "lab-netsy/storage-down, 50, object-storage-failing, REPAIR",
+        "lab-netsy/storage-down, 110, primary-not-replaced, RESTART",
+        "findings/zipnet/ticket-renewed, 85, attestation-expired, RESTART",
+        "findings/patroni/nofailover, 70, no-successor, START",
+        "findings/netsy/certificates-renewed, 160, certificate-expired, REPAIR"
+    })
+    void theStepSuppliesWhatIsMissing(String recording, int second, String cause, Action.Kind kind) {
+        RankedCause urgent = urgent(recording, second);
+
+        assertThat(urgent.cause()).isEqualTo(cause);
+        assertThat(urgent.firstStep().actions().get(0).kind()).isEqualTo(kind);
+    }
+
+    @Test
+    void aFailoverSaysWhatItLoses() {
+        FirstStep step = urgent("findings/patroni/lagging", 80).firstStep();
+
+        assertThat(step.text()).contains("loses at least 11 MB");
+        assertThat(step.actions()).containsExactly(Action.of(Action.Kind.START, List.of("pg-1")));
+        assertThat(step.then().get(0).kind()).isEqualTo(Action.Kind.STOP);
+        assertThat(step.then().get(1).command()).isEqualTo("failover");
+        assertThat(step.then().get(1).losesWrites()).isTrue();
+    }
+
+    @Test
+    void crashingLeadersLeadToTheLogThroughout() {
+        for (int second = 100; second < 160; second++) {
+            assertThat(urgent("findings/nomad/leaders-panic", second).cause())
+                    .as("second %d", second)
+                    .isEqualTo("members-crashing");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "findings/patroni/dcs-disk-stalls, 75, DCS",
+        "findings/zipnet/aggregator-cut, 50, NETWORK",
+        "findings/consul/second-cluster, 120, DATA"
+    })
+    void anInspectionLooksWhereTheFaultIs(String recording, int second, Aspect aspect) {
+        assertThat(urgent(recording, second).firstStep().actions().get(0).aspects())
+                .contains(aspect);
+    }
+
+    @Test
+    void theElectorRestartsLast() {
+        assertThat(urgent("findings/netsy/certificates-renewed", 80).firstStep().then())
+                .filteredOn(Action::restarts)
+                .flatExtracting(Action::members)
+                .containsExactly("node-1", "node-3", "node-2");
+    }
+
+    @Test
+    void theElectorStaysApprovedWhileItsPeersCrash() {
+        Replayed run = Replayed.of("findings/netsy/certificates-renewed");
+        for (int second = 107; second < 170; second++) {
+            assertThat(run.adviceAt(second, "node-2").safe())
+                    .as("second %d", second)
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aFrozenMajorityMayRestartButNotTheSurvivor() {
+        Replayed run = Replayed.of("lab/freeze-majority");
+
+        assertThat(run.adviceAt(25, "m1").safe()).isFalse();
+        assertThat(run.adviceAt(45, "m1").safe()).isTrue();
+        assertThat(run.adviceAt(68, "m1").safe()).as("after the thaw").isFalse();
+        assertThat(run.adviceAt(45, "m0").safe()).isFalse();
+    }
+
+    private static RankedCause urgent(String recording, int second) {
+        ClusterConfig cluster = TestClusters.loadAll(Path.of("src/test/resources", recording, RecordingFiles.CONFIG))
+                .clusters()
+                .get(0);
+        return new MessageComposer(new IncidentSummary(
+                        Replayed.of(recording).incidentAt(second),
+                        Profiles.load().profile(cluster).plan(cluster)))
+                .urgentCause();
+    }
+}
