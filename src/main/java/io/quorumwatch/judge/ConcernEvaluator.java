@@ -9,6 +9,7 @@ import io.quorumwatch.state.VerdictUpdate.Kind;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates one concern of one cluster and decides what to report. Pure: a {@link ConcernWatcher} drives it from the event bus and its timers,
@@ -19,12 +20,25 @@ public final class ConcernEvaluator {
     private final ConcernJudge judge;
     private final Consumer<VerdictUpdate> out;
     private final HeartbeatSchedule heartbeats;
+    private @Nullable FirstRound firstRound;
 
     /** Starts the heartbeats at the monotonic time {@code nanos}, and sends every update to {@code out}. */
     public ConcernEvaluator(ConcernJudge judge, long nanos, Consumer<VerdictUpdate> out) {
         this.judge = judge;
         this.out = out;
         heartbeats = new HeartbeatSchedule(judge.plan().watched(), judge, nanos);
+    }
+
+    /** Evaluates nothing until the first round of scrapes is complete or has timed out. */
+    public ConcernEvaluator afterFirstRound() {
+        firstRound = judge.awaitsFirstScrape() ? new FirstRound() : null;
+        return this;
+    }
+
+    /** Continues the verdicts of an earlier agent, and reports them without waiting for a scrape; see {@link ConcernJudge#resume}. */
+    public void resume(List<Verdict> before, Instant seenUntil, Instant now) {
+        judge.resume(before, seenUntil, now);
+        firstRound = before.isEmpty() ? firstRound : null;
     }
 
     public ConcernJudge judge() {
@@ -34,8 +48,12 @@ public final class ConcernEvaluator {
     /** Evaluates what the scrape behind this state can have changed. */
     public void accept(ClusterState state, Instant now, long nanos) {
         judge.read(state);
-        report(judge.judgeScrape(now), now);
-        reportNewFigures(now, nanos);
+        if (firstRound == null) {
+            report(judge.judgeScrape(now), now);
+            reportNewFigures(now, nanos);
+        } else if (firstRound.endsWith(state)) {
+            endFirstRound(now);
+        }
     }
 
     /** For a watcher that derives its own state. */
@@ -48,6 +66,7 @@ public final class ConcernEvaluator {
     public void accept(LogEvent event, Instant now, long nanos) {
         if (judge.hearsEvents()) {
             judge.hear(event);
+            firstRound = null;
             evaluate(now);
             reportNewFigures(now, nanos);
         }
@@ -55,7 +74,9 @@ public final class ConcernEvaluator {
 
     /** Evaluates everything. Call it at {@link ConcernJudge#nextChange}. */
     public void evaluate(Instant now) {
-        report(judge.judge(now), now);
+        if (firstRound == null) {
+            report(judge.judge(now), now);
+        }
     }
 
     /** Returns whether a heartbeat is due, and if so schedules the next one. */
@@ -68,8 +89,18 @@ public final class ConcernEvaluator {
     }
 
     public void heartbeat(Instant now) {
-        boolean complete = judge.takeTopicsChanged();
-        send(complete ? Kind.COMPLETE : Kind.HEARTBEAT, complete ? judge.heartbeat(now) : judge.refresh(now), now);
+        if (firstRound == null) {
+            boolean complete = judge.takeTopicsChanged();
+            send(complete ? Kind.COMPLETE : Kind.HEARTBEAT, complete ? judge.heartbeat(now) : judge.refresh(now), now);
+        } else if (firstRound.endsAtHeartbeat()) {
+            endFirstRound(now);
+        }
+    }
+
+    private void endFirstRound(Instant now) {
+        firstRound = null;
+        send(Kind.COMPLETE, judge.heartbeat(now), now);
+        boolean unused = judge.takeTopicsChanged();
     }
 
     void report(List<Verdict> changes, Instant now) {

@@ -104,14 +104,22 @@ public final class ConcernJudge {
 
     /**
      * Takes in a state that was derived once for all concerns. New rules must not see members whose readings they missed, so the state is
-     * adopted only after they have had a reading of each member, and only if it is based on the same plan.
+     * adopted only if they have had a reading of each scraped member, and only if it is based on the same plan.
      */
     public void read(ClusterState shared) {
-        if (shared.plan() == plan && view.allLooked()) {
+        if (shared.plan() == plan && (view.allLooked() || hasMissedNoMember(shared))) {
             show(shared);
         } else if (view.member(shared.reading().member()) != null) {
             show(view.state().with(shared.reading(), shared.approvals()));
         }
+    }
+
+    private boolean hasMissedNoMember(ClusterState shared) {
+        return shared.members().stream()
+                .filter(member -> member.latest() != null
+                        && !member.name().equals(shared.reading().member()))
+                .allMatch(member ->
+                        Objects.requireNonNull(view.member(member.name())).looked());
     }
 
     private void show(ClusterState state) {
@@ -283,6 +291,10 @@ public final class ConcernJudge {
     /** Returns whether a condition has gained or lost a subject since the last call. */
     boolean takeTopicsChanged() {
         return timelines.takeTopicsChanged();
+    }
+
+    boolean awaitsFirstScrape() {
+        return view.state().awaitsFirstScrape();
     }
 
     WatchPlan plan() {

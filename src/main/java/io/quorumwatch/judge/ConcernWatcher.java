@@ -206,11 +206,12 @@ public abstract class ConcernWatcher extends VerticleBase {
         Rules fresh = rules.apply(plan);
         if (plan.concerns().contains(fresh.concern())) {
             ConcernJudge judge = new ConcernJudge(plan, fresh, barrier.forCluster(plan.watched()));
+            WatchedCluster watched = listen(plan, judge);
             List<Verdict> standing = stood.get(plan.watched());
             if (standing != null) {
-                judge.resume(standing, seenUntil, clock.wall());
+                watched.evaluator().resume(standing, seenUntil, clock.wall());
             }
-            clusters.put(plan.watched(), listen(plan, judge));
+            clusters.put(plan.watched(), watched);
         }
     }
 
@@ -229,7 +230,9 @@ public abstract class ConcernWatcher extends VerticleBase {
         EventBus bus = vertx.eventBus();
         String name = plan.watched();
         WatchedCluster watched = new WatchedCluster(
-                new ConcernEvaluator(judge, clock.nanos(), sharedState ? updates : standalone(name)));
+                sharedState
+                        ? new ConcernEvaluator(judge, clock.nanos(), updates).afterFirstRound()
+                        : new ConcernEvaluator(judge, clock.nanos(), standalone(name)));
         watched.keep(
                 sharedState
                         ? LocalChannel.states(name).subscribe(bus, state -> read(name, state.reading(), state))

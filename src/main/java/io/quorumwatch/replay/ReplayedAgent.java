@@ -87,8 +87,9 @@ final class ReplayedAgent {
             state = ClusterState.initial(plan);
             incidents = new IncidentLifecycle(plan);
             evaluators = Watchers.rulesFor(plan).stream()
-                    .map(rules ->
-                            new ConcernEvaluator(new ConcernJudge(plan, rules), nanos(), ReplayedAgent.this::aggregate))
+                    .map(rules -> new ConcernEvaluator(
+                                    new ConcernJudge(plan, rules), nanos(), ReplayedAgent.this::aggregate)
+                            .afterFirstRound())
                     .toList();
         }
     }
@@ -114,7 +115,7 @@ final class ReplayedAgent {
     /** Continues from the state of an earlier agent. */
     void resume(ClusterMemory memory, Instant at) {
         Cluster cluster = cluster(memory.watched());
-        cluster.evaluators.forEach(evaluator -> evaluator.judge().resume(memory.standing(), memory.at(), at));
+        cluster.evaluators.forEach(evaluator -> evaluator.resume(memory.standing(), memory.at(), at));
         cluster.incidents.restore(memory, at);
     }
 

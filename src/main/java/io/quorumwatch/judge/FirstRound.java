@@ -1,0 +1,30 @@
+package io.quorumwatch.judge;
+
+import io.quorumwatch.state.ClusterState;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Holds back the evaluation of a new cluster until each member has been scraped. Before that, nearly every result would be unknown, and
+ * would be replaced a moment later.
+ */
+final class FirstRound {
+
+    /** A cluster that is not scraped at all is evaluated after a minute. */
+    private static final int MAX_SKIPPED_HEARTBEATS = 12;
+
+    private final Set<String> scraped = new HashSet<>();
+    private int skippedHeartbeats;
+
+    /** A failed scrape ends the wait, and so does a member's second one. */
+    boolean endsWith(ClusterState state) {
+        return state.allScraped()
+                || !state.reading().seen()
+                || !scraped.add(state.reading().member());
+    }
+
+    /** Once the round has begun, the next heartbeat is its timeout. */
+    boolean endsAtHeartbeat() {
+        return !scraped.isEmpty() || ++skippedHeartbeats > MAX_SKIPPED_HEARTBEATS;
+    }
+}
