@@ -6,10 +6,10 @@ groups:
         expr: 'up == 0'
         for: 30s
       - alert: QuorumLost
-        expr: 'sum by (cluster) (up) <= count by (cluster) (up) / 2'
+        expr: 'sum by (cluster) (up{job="targets"}) <= count by (cluster) (up{job="targets"}) / 2'
         for: 15s
       - alert: QuorumMargin
-        expr: 'sum by (cluster) (up) == floor(count by (cluster) (up) / 2) + 1'
+        expr: 'sum by (cluster) (up{job="targets"}) == floor(count by (cluster) (up{job="targets"}) / 2) + 1'
         for: 30s
       - alert: LeaderAbsent
         expr: 'sum by (cluster) (etcd_server_is_leader) == 0'

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Responds to the agent's probes as a healthy etcd member would, so that their cost is part of the benchmark. */
-record EtcdGateway(int cluster, int place) {
+public record EtcdGateway(int cluster, int place) {
 
-    void respond(HttpServerRequest request, long index) {
+    public void respond(HttpServerRequest request, long index) {
         JsonObject body = JsonObject.of(
                 "header",
                 JsonObject.of("cluster_id", id(0), "member_id", id(place), "revision", "1", "raft_term", "2"));

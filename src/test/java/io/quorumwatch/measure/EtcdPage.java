@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * A recorded page of an etcd member, told as that of any member of any cluster of three whose log grows: the first leads, the others
  * follow, all have committed what they are told to have, and no two clusters have an identity in common, as in life.
  */
-final class EtcdPage {
+public final class EtcdPage {
 
     /** Members of the cluster that the page was recorded in. */
     static final int MEMBERS = 3;
@@ -54,7 +54,7 @@ final class EtcdPage {
         this.pages = pages;
     }
 
-    static EtcdPage of(String recorded) {
+    public static EtcdPage of(String recorded) {
         List<String> identities = new ArrayList<>(first(SELF, recorded));
         identities.addAll(first(PEER, recorded));
         if (identities.size() != MEMBERS) {
@@ -71,7 +71,7 @@ final class EtcdPage {
     }
 
     /** The page of the member at this place of this cluster. */
-    Teller teller(int cluster, int place) {
+    public Teller teller(int cluster, int place) {
         List<ByteBuf> identities = IntStream.range(0, MEMBERS)
                 .mapToObj(member -> "%016x".formatted(memberId(cluster, member)))
                 .map(EtcdPage::lasting)
@@ -83,10 +83,10 @@ final class EtcdPage {
      * Tells the page of one member. Nothing is copied but what moves: the processor is that of the measured process too, and whoever
      * serves a thousand pages a second from copies takes a tenth of it and collects what it has thrown away.
      */
-    record Teller(Cut cut, List<ByteBuf> identities) {
+    public record Teller(Cut cut, List<ByteBuf> identities) {
 
         /** The page after so many writes, for one answer. */
-        Buffer page(long writes) {
+        public Buffer page(long writes) {
             byte[] digits = Long.toString(1_000_000 + writes).getBytes(StandardCharsets.US_ASCII);
             ByteBuf counter = Unpooled.unreleasableBuffer(Unpooled.wrappedBuffer(digits));
             CompositeByteBuf page = Unpooled.compositeBuffer(2 * cut.gaps.size() + 1)

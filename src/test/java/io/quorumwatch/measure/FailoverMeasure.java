@@ -1,6 +1,8 @@
 package io.quorumwatch.measure;
 
+import io.quorumwatch.config.FleetConfig;
 import io.quorumwatch.testing.fleet.AgentFleet;
+import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,11 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Three agents with 300 clusters: their shares of the scrapes, their traffic, and the time to take over from a failed one. */
+/** Three agents with 150 clusters: their shares of the scrapes, their CPU time, their traffic, and the time to take over from a failed one. */
 final class FailoverMeasure implements Measure {
 
     private static final double TAKEOVER_TARGET_SECONDS = 15;
     private static final double SHARE_TOLERANCE = 0.2;
+    private static final String SCRAPES = "quorumwatch_scrapes_total";
 
     /** Three optimizing compilers on one small host would leave no CPU for the agents. */
     private static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1";
@@ -25,17 +28,14 @@ final class FailoverMeasure implements Measure {
 
     @Override
     public List<Row> rows(Effort effort) {
-        int clusters = ManyTargets.scaled(effort.pick(300, 30));
+        int clusters = ManyTargets.scaled(effort.pick(150, 30));
+        Duration window = effort.pick(Duration.ofSeconds(60), Duration.ofSeconds(10));
         try (ManyTargets targets = ManyTargets.startSmall(clusters);
-                AgentFleet fleet = new AgentFleet(
-                        targets.configuration()
-                                .replaceFirst("agent: .*\n", "")
-                                .replace("poll-every: 1s", "poll-every: 5s"),
-                        JAVA_OPTIONS)) {
+                AgentFleet fleet = new AgentFleet(configuration(targets), JAVA_OPTIONS)) {
+            double alone = millisPerScrapeAlone(clusters, window);
             fleet.startAll();
-            Duration window = effort.pick(Duration.ofSeconds(60), Duration.ofSeconds(10));
             Passage.of(window);
-            List<Row> rows = new ArrayList<>(steadyState(fleet, clusters, window));
+            List<Row> rows = new ArrayList<>(steadyState(fleet, clusters, window, alone));
             // Each victim is the oldest agent, whose loss also makes Hazelcast elect a new master.
             rows.add(takeover(
                     "SIGSTOP", fleet, "a", () -> fleet.agent("a").process().pause()));
@@ -47,11 +47,40 @@ final class FailoverMeasure implements Measure {
         }
     }
 
-    private static List<Row> steadyState(AgentFleet fleet, int clusters, Duration window) {
+    private static String configuration(ManyTargets targets) {
+        return targets.configuration(Duration.ofSeconds(10)).replaceFirst("agent: .*\n", "");
+    }
+
+    /** A single agent with a journal, and with as many clusters as each agent of the fleet scrapes. */
+    private static double millisPerScrapeAlone(int clusters, Duration window) {
+        try (ManyTargets targets =
+                        ManyTargets.startSmall(clusters * FleetConfig.DEFAULT_REPLICAS / AgentFleet.NAMES.size());
+                AgentProcess agent = AgentProcess.run(
+                        configuration(targets) + "agent: {journal-directory: journal}\n", JAVA_OPTIONS)) {
+            Passage.of(window);
+            AgentFigures before = AgentFigures.of(agent);
+            Passage.of(window);
+            AgentFigures after = AgentFigures.of(agent);
+            return 1000
+                    * (after.use().cpuSeconds() - before.use().cpuSeconds())
+                    / (after.sum(SCRAPES, Map.of()) - before.sum(SCRAPES, Map.of()));
+        }
+    }
+
+    private static double cpuSeconds(AgentFleet fleet) {
+        return AgentFleet.NAMES.stream()
+                .mapToDouble(
+                        name -> ProcessUse.of(fleet.agent(name).process().pid()).cpuSeconds())
+                .sum();
+    }
+
+    private static List<Row> steadyState(AgentFleet fleet, int clusters, Duration window, double millisAlone) {
+        double cpuBefore = cpuSeconds(fleet);
         double[] before = scrapes(fleet);
         long bytesBefore = fleet.trafficBytes();
         Passage.of(window);
         double bytesPerSecond = (double) (fleet.trafficBytes() - bytesBefore) / window.toSeconds();
+        double cpuMillis = 1000 * (cpuSeconds(fleet) - cpuBefore);
         double[] counts = scrapes(fleet);
         Arrays.setAll(counts, agent -> counts[agent] - before[agent]);
         double total = Arrays.stream(counts).sum();
@@ -68,8 +97,14 @@ final class FailoverMeasure implements Measure {
                         "%s; at most %.0f%% from even".formatted(shares, 100 * deviation),
                         "≤ 20%",
                         deviation <= SHARE_TOLERANCE,
-                        "%d mock clusters at 5 s, two replicas, %.0f scrapes in %d s"
+                        "%d mock clusters at 10 s, two replicas, %.0f scrapes in %d s"
                                 .formatted(clusters, total, window.toSeconds())),
+                Row.ratio(
+                        "CPU per scrape against a single agent",
+                        cpuMillis / total / millisAlone,
+                        1.2,
+                        "%.2f / %.2f ms".formatted(cpuMillis / total, millisAlone),
+                        "the same JVM options and clusters per agent"),
                 Row.forComparison(
                         "Fleet traffic per cluster",
                         "%.0f B/s".formatted(bytesPerSecond / clusters),
@@ -78,7 +113,7 @@ final class FailoverMeasure implements Measure {
 
     private static double[] scrapes(AgentFleet fleet) {
         return AgentFleet.NAMES.stream()
-                .mapToDouble(name -> AgentFigures.of(fleet.agent(name)).sum("quorumwatch_scrapes_total", Map.of()))
+                .mapToDouble(name -> AgentFigures.of(fleet.agent(name)).sum(SCRAPES, Map.of()))
                 .toArray();
     }
 

@@ -1,11 +1,14 @@
 package io.quorumwatch.measure;
 
+import io.quorumwatch.testing.process.BlackboxExporter;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.PrometheusServer;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** 6,000 members at 10 s: all healthy, and then with one down in every tenth cluster. The agent and Prometheus take turns. */
@@ -42,6 +45,17 @@ final class LargeFleetMeasure implements Measure {
             Costs plain = measurePrometheus(targets, List.of(), window.dividedBy(2), rows);
             targets.startAll();
             var unused = measurePrometheus(targets, List.of(RULES), window.dividedBy(2), rows);
+            targets.startAll();
+            rows.add(cpuRatio(
+                    "without client checks, against Prometheus without rules",
+                    measureWithoutChecks(targets, window, rows),
+                    plain.healthy(),
+                    1));
+            rows.add(cpuRatio(
+                    "against Prometheus with rules and the blackbox exporter",
+                    agent.healthy(),
+                    measureWithBlackbox(targets, window.dividedBy(2), rows),
+                    0.33));
             rows.addAll(compare("healthy", agent.healthy(), plain.healthy()));
             rows.addAll(compare("with members down", agent.faulty(), plain.faulty()));
         }
@@ -49,16 +63,9 @@ final class LargeFleetMeasure implements Measure {
     }
 
     private static Costs measureAgent(ManyTargets targets, Duration window, List<Row> rows) {
-        long launched = System.nanoTime();
+
         try (MeasuredAgent agent = new MeasuredAgent(targets.configuration(INTERVAL))) {
-            agent.awaitReady();
-            Duration start = Duration.ofNanos(System.nanoTime() - launched);
-            rows.add(Row.withGoal(
-                    "Launch until all %d members are ready".formatted(targets.size()),
-                    start.toSeconds() + " s",
-                    "≤ " + START_TARGET.toSeconds() + " s",
-                    start.compareTo(START_TARGET) <= 0,
-                    "18 kB mock targets at 10 s"));
+            rows.add(agent.measureStart(targets.size(), START_TARGET));
             Cost healthy = measure(agent, "Agent, healthy", targets.size(), 0, window, rows);
             int stopped = targets.stopSome();
             Cost faulty = measure(
@@ -95,12 +102,9 @@ final class LargeFleetMeasure implements Measure {
     }
 
     private static Costs measurePrometheus(ManyTargets targets, List<Path> rules, Duration window, List<Row> rows) {
-        List<List<String>> clusters = IntStream.range(0, targets.size() / EtcdPage.MEMBERS)
-                .mapToObj(i -> targets.addresses().subList(i * EtcdPage.MEMBERS, (i + 1) * EtcdPage.MEMBERS))
-                .toList();
+
         String name = rules.isEmpty() ? "Prometheus without rules" : "Prometheus with alert rules";
-        try (PrometheusServer prometheus =
-                PrometheusServer.startOnClusters(clusters, PrometheusMeasure.familiesRead(), INTERVAL, rules)) {
+        try (PrometheusServer prometheus = startPrometheus(targets, rules)) {
             awaitUp(prometheus, targets.size());
             Passage.of(INTERVAL.multipliedBy(2));
             Cost healthy = measure(prometheus, name + ", healthy", window, rows);
@@ -111,19 +115,62 @@ final class LargeFleetMeasure implements Measure {
         }
     }
 
+    private static Cost measureWithoutChecks(ManyTargets targets, Duration window, List<Row> rows) {
+        String configuration =
+                targets.configuration(INTERVAL).replace("    members:", "    probe-every: off\n    members:");
+        try (MeasuredAgent agent = new MeasuredAgent(configuration)) {
+            agent.awaitReady();
+            return measure(agent, "Agent without client checks", targets.size(), 0, window, rows);
+        }
+    }
+
+    /** Both programs together, per scrape of a member. */
+    private static Cost measureWithBlackbox(ManyTargets targets, Duration window, List<Row> rows) {
+        try (BlackboxExporter blackbox = new BlackboxExporter();
+                PrometheusServer prometheus =
+                        startPrometheus(targets, List.of(RULES), blackbox.job(targets.addresses()))) {
+            awaitUp(prometheus, targets.size());
+            Passage.of(INTERVAL.multipliedBy(2));
+            CompletableFuture<ResourceUsage> exporter =
+                    CompletableFuture.supplyAsync(() -> ResourceUsage.measure(blackbox.pid(), window));
+            Cost server = measure(prometheus, "Prometheus with alert rules and probes", window, rows);
+            double probes = sum(prometheus, "sum_over_time(probe_success[%ds])".formatted(window.toSeconds()));
+            Cost probing =
+                    new Cost(exporter.join().millisPer(probes), exporter.join().peakMegabytes());
+            rows.add(probing.row(
+                    "Blackbox exporter", "%.0f successful probes in %d s".formatted(probes, window.toSeconds())));
+            return new Cost(
+                    server.millisPerScrape() + probing.millisPerScrape(), server.megabytes() + probing.megabytes());
+        }
+    }
+
+    private static PrometheusServer startPrometheus(ManyTargets targets, List<Path> rules, JsonObject... otherJobs) {
+        List<List<String>> clusters = IntStream.range(0, targets.size() / EtcdPage.MEMBERS)
+                .mapToObj(i -> targets.addresses().subList(i * EtcdPage.MEMBERS, (i + 1) * EtcdPage.MEMBERS))
+                .toList();
+        return PrometheusServer.startOnClusters(clusters, PrometheusMeasure.familiesRead(), INTERVAL, rules, otherJobs);
+    }
+
+    private static double sum(PrometheusServer prometheus, String expression) {
+        return prometheus.query("sum(" + expression + ")").values().stream()
+                .mapToDouble(Double::doubleValue)
+                .sum();
+    }
+
     private static void awaitUp(PrometheusServer prometheus, int members) {
         var unused = Eventually.found(members + " targets up", MeasuredAgent.TIMEOUT, () -> {
             Passage.of(Duration.ofSeconds(1));
-            return prometheus.query("count(up == 1) == " + members).isEmpty() ? null : members;
+            return prometheus
+                            .query("count(up{job='targets'} == 1) == " + members)
+                            .isEmpty()
+                    ? null
+                    : members;
         });
     }
 
     private static Cost measure(PrometheusServer prometheus, String name, Duration window, List<Row> rows) {
         ResourceUsage usage = ResourceUsage.measure(prometheus.pid(), window);
-        double scrapes =
-                prometheus.query("sum(count_over_time(up[%ds]))".formatted(window.toSeconds())).values().stream()
-                        .mapToDouble(Double::doubleValue)
-                        .sum();
+        double scrapes = sum(prometheus, "count_over_time(up{job='targets'}[%ds])".formatted(window.toSeconds()));
         Cost cost = new Cost(usage.millisPer(scrapes), usage.peakMegabytes());
         rows.add(cost.row(
                 name, "%.0f scrapes in %d s; load average %.1f".formatted(scrapes, window.toSeconds(), usage.load())));
@@ -132,17 +179,21 @@ final class LargeFleetMeasure implements Measure {
 
     private static List<Row> compare(String state, Cost agent, Cost prometheus) {
         return List.of(
-                Row.ratio(
-                        "CPU per scrape against Prometheus without rules, " + state,
-                        agent.millisPerScrape() / prometheus.millisPerScrape(),
-                        1,
-                        "%.2f / %.2f ms".formatted(agent.millisPerScrape(), prometheus.millisPerScrape()),
-                        "same run"),
+                cpuRatio("against Prometheus without rules, " + state, agent, prometheus, 1),
                 Row.ratio(
                         "Resident memory against Prometheus without rules, " + state,
                         agent.megabytes() / prometheus.megabytes(),
                         1,
                         "%.0f / %.0f MB".formatted(agent.megabytes(), prometheus.megabytes()),
                         "peak, same run"));
+    }
+
+    private static Row cpuRatio(String comparison, Cost agent, Cost other, double target) {
+        return Row.ratio(
+                "CPU per scrape " + comparison,
+                agent.millisPerScrape() / other.millisPerScrape(),
+                target,
+                "%.2f / %.2f ms".formatted(agent.millisPerScrape(), other.millisPerScrape()),
+                "same run");
     }
 }

@@ -29,6 +29,7 @@ final class MeasuredAgent implements AutoCloseable {
 
     private final WorkDirectory files = WorkDirectory.create("measured");
     private final ScheduledExecutorService scraper = Executors.newSingleThreadScheduledExecutor();
+    private final long launchedNanos = System.nanoTime();
     private final ChildProcess process;
     private final HttpProbe http;
 
@@ -68,6 +69,18 @@ final class MeasuredAgent implements AutoCloseable {
             Passage.of(Duration.ofMillis(500));
             return http.get("/health").status() == 200 ? http : null;
         });
+    }
+
+    /** Waits until it is ready, and returns the time since its launch. */
+    Row measureStart(int members, Duration target) {
+        awaitReady();
+        Duration start = Duration.ofNanos(System.nanoTime() - launchedNanos);
+        return Row.withGoal(
+                "Launch until all %d members are ready".formatted(members),
+                "%d s, %d incidents".formatted(start.toSeconds(), incidentsOpened()),
+                "≤ " + target.toSeconds() + " s, none",
+                start.compareTo(target) <= 0 && incidentsOpened() == 0,
+                "mock targets");
     }
 
     /** How many incidents it has logged, also those that have resolved. */

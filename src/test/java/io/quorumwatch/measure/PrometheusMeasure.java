@@ -3,6 +3,7 @@ package io.quorumwatch.measure;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.process.PrometheusServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -36,13 +37,16 @@ final class PrometheusMeasure implements Measure {
         Duration warmUp = effort.pick(Duration.ofSeconds(70), Duration.ofSeconds(20));
         Duration window = effort.pick(Duration.ofSeconds(30), Duration.ofSeconds(15));
         try (ManyTargets targets = startClusters.apply(ManyTargets.scaled(effort.pick(334, 34)))) {
+            List<Row> rows = new ArrayList<>();
             MeasuredAgent.Window ours;
             try (MeasuredAgent agent = new MeasuredAgent(targets.configuration())) {
+                rows.add(agent.measureStart(targets.size(), Duration.ofSeconds(10)));
                 ours = agent.measure(warmUp, window, EXPORT_INTERVAL);
             }
             try (PrometheusServer prometheus = PrometheusServer.startOn(targets.addresses(), familiesRead())) {
                 Passage.of(warmUp.dividedBy(2));
-                return compare(ours, prometheus, targets, window);
+                rows.addAll(compare(ours, prometheus, targets, window));
+                return rows;
             }
         }
     }

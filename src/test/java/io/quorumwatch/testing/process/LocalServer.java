@@ -29,6 +29,11 @@ final class LocalServer implements AutoCloseable {
 
     /** Starts it beside its own files, where its templates are, and returns when it is ready. */
     static LocalServer start(String name, Options options, String... headers) {
+        return start(name, "/-/ready", options, headers);
+    }
+
+    /** The same for a server with another readiness path. */
+    static LocalServer start(String name, String readiness, Options options, String... headers) {
         Path program = Programs.require(name);
         WorkDirectory files = WorkDirectory.create(name);
         URI base = URI.create("http://127.0.0.1:" + FreePorts.takeStable(1).get(0));
@@ -39,9 +44,9 @@ final class LocalServer implements AutoCloseable {
         LocalServer server = new LocalServer(files, process, new HttpProbe(base));
         try {
             Eventually.passes(name + " is ready", Waiting.LIMIT, () -> {
-                int status = server.http.get("/-/ready", headers).status();
+                int status = server.http.get(readiness, headers).status();
                 if (status != 200) {
-                    throw new AssertionError("/-/ready answers " + status);
+                    throw new AssertionError(readiness + " answers " + status);
                 }
             });
         } catch (AssertionError e) {

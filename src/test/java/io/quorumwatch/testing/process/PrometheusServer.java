@@ -5,6 +5,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -45,12 +46,19 @@ public final class PrometheusServer implements AutoCloseable {
 
     /** Like {@link #startOn}, with a label {@code cluster} for each list of targets, and rule files that it evaluates at the same interval. */
     public static PrometheusServer startOnClusters(
-            List<List<String>> clusters, String keptSeries, Duration interval, List<Path> rules) {
+            List<List<String>> clusters,
+            String keptSeries,
+            Duration interval,
+            List<Path> rules,
+            JsonObject... otherJobs) {
         String seconds = interval.toSeconds() + "s";
         List<JsonObject> groups = IntStream.range(0, clusters.size())
                 .mapToObj(i -> JsonObject.of("targets", clusters.get(i), "labels", Map.of("cluster", "cluster-" + i)))
                 .toList();
         JsonObject keep = JsonObject.of("source_labels", List.of("__name__"), "action", "keep", "regex", keptSeries);
+        List<JsonObject> jobs = new ArrayList<>(List.of(otherJobs));
+        jobs.add(JsonObject.of(
+                "job_name", "targets", "static_configs", groups, "metric_relabel_configs", List.of(keep)));
         return launch(JsonObject.of(
                         "global",
                         Map.of("scrape_interval", seconds, "evaluation_interval", seconds),
@@ -59,13 +67,7 @@ public final class PrometheusServer implements AutoCloseable {
                                 .map(file -> file.toAbsolutePath().toString())
                                 .toList(),
                         "scrape_configs",
-                        List.of(JsonObject.of(
-                                "job_name",
-                                "targets",
-                                "static_configs",
-                                groups,
-                                "metric_relabel_configs",
-                                List.of(keep))))
+                        jobs)
                 .encode());
     }
 

@@ -1,0 +1,43 @@
+package io.quorumwatch.testing.process;
+
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+
+/** A real blackbox exporter, which checks {@code /health} on a new connection. */
+public final class BlackboxExporter implements AutoCloseable {
+
+    private static final String MODULES = "modules: {http_2xx: {prober: http, http: {preferred_ip_protocol: ip4}}}";
+
+    private final LocalServer server = LocalServer.start(
+            "prometheus-blackbox-exporter",
+            "/-/healthy",
+            files -> List.of("--config.file=" + files.write("blackbox.yml", MODULES), "--log.level=error"));
+
+    /** Prometheus's job for these hosts and ports. It stores only the result and the duration of each probe. */
+    public JsonObject job(List<String> targets) {
+        List<JsonObject> groups = targets.stream()
+                .map(target -> JsonObject.of(
+                        "targets",
+                        List.of(server.http().base().getAuthority()),
+                        "labels",
+                        Map.of("instance", target, "__param_target", "http://" + target + "/health")))
+                .toList();
+        JsonObject keep = JsonObject.of(
+                "source_labels", List.of("__name__"), "action", "keep", "regex", "probe_(success|duration_seconds)");
+        return new JsonObject()
+                .put("job_name", "probes")
+                .put("metrics_path", "/probe")
+                .put("static_configs", groups)
+                .put("metric_relabel_configs", List.of(keep));
+    }
+
+    public long pid() {
+        return server.pid();
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}
