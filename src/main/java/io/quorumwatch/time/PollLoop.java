@@ -93,6 +93,15 @@ public final class PollLoop {
      *     then tick together, in one wake-up of their event loop
      */
     public void start(Duration phase, Duration step) {
+        begin(phase, step, phase.toNanos() % Math.min(periodNanos, FIRST_WITHIN.toNanos()));
+    }
+
+    /** Like {@link #start(Duration, Duration)}, with an immediate first tick. */
+    public void startNow(Duration phase, Duration step) {
+        begin(phase, step, 0);
+    }
+
+    private void begin(Duration phase, Duration step, long firstDelayNanos) {
         if (running) {
             throw new IllegalStateException("runs already");
         }
@@ -100,7 +109,7 @@ public final class PollLoop {
         life++;
         long now = clock.nanos();
         gridNanos = inStep(now + phase.toNanos(), step);
-        long first = inStep(now + phase.toNanos() % Math.min(periodNanos, FIRST_WITHIN.toNanos()), step);
+        long first = inStep(now + firstDelayNanos, step);
         arm(now, first, first);
     }
 

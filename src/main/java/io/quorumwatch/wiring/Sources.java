@@ -23,6 +23,7 @@ import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -91,7 +92,11 @@ final class Sources {
         present = clusters;
         details().retain(clusters.stream().map(ClusterConfig::name));
         restored = until.equals(Instant.MIN) ? null : new Restored(until, standing);
-        return Future.join(followers.apply(clusters), scraper.apply(clusters))
+        List<ClusterConfig> faultyFirst = clusters.stream()
+                .sorted(Comparator.comparing(cluster -> standing.getOrDefault(cluster.name(), List.of()).stream()
+                        .noneMatch(Verdict::firing)))
+                .toList();
+        return Future.join(followers.apply(clusters), scraper.apply(faultyFirst))
                 .<Void>mapEmpty()
                 .andThen(applied -> restored = null);
     }

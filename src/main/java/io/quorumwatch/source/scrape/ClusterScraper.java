@@ -6,13 +6,11 @@ import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.rpc.CheckpointExchange;
-import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,18 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterScraper extends VerticleBase {
 
-    /**
-     * Clusters whose phases lie in the same step are looked at together, because every wake-up costs: with 334 clusters, of which
-     * each had its own millisecond, a look took a fifth more.
-     */
-    private static final Duration STEP = Duration.ofMillis(10);
-
-    /** A shorter backlog never skips a scrape, however short the interval. */
-    private static final long MIN_BACKLOG_MILLIS = 500;
-
-    /** Stays below the lag that counts as a pause, because a pause makes every cluster re-evaluate. */
-    private static final long MAX_BACKLOG_MILLIS = 1000;
-
     private ClusterConfig cluster;
     private final LookReader reader;
     private final Consumer<MemberReading> publisher;
@@ -46,8 +32,7 @@ final class ClusterScraper extends VerticleBase {
     private final CheckpointExchange checkpoints;
     private final IntakePools pools;
     private final ScrapeSettings settings;
-    private final AgentClock clock;
-    private final RecentLag lag;
+    private final ScrapeSchedule schedule;
     private final List<ScrapeLoop> members = new ArrayList<>();
     private @Nullable Running running;
 
@@ -62,7 +47,7 @@ final class ClusterScraper extends VerticleBase {
             IntakePools pools,
             CheckpointExchange checkpoints,
             ScrapeSettings settings,
-            AgentClock clock) {
+            ScrapeSchedule schedule) {
         this.checkpoints = checkpoints;
         this.cluster = cluster;
         this.reader = reader;
@@ -70,13 +55,13 @@ final class ClusterScraper extends VerticleBase {
         this.observer = observer;
         this.pools = pools;
         this.settings = settings;
-        this.clock = clock;
-        lag = new RecentLag(clock, observer::backlog);
+        this.schedule = schedule;
     }
 
     @Override
     public Future<?> start() {
-        follower = RpcFollower.of(vertx, cluster, reader, settings, clock);
+        follower = RpcFollower.of(
+                vertx, cluster, reader, settings, schedule.requests().clock());
         if (follower == null) {
             return startScraping();
         }
@@ -86,18 +71,20 @@ final class ClusterScraper extends VerticleBase {
     private Future<?> startScraping() {
         IntakePools.Kind pages = IntakePools.Kind.of(reader);
         MemberFetcher.Shared fetching =
-                MemberFetcher.Shared.create(vertx, cluster, reader, pools.join(pages), settings, clock);
+                MemberFetcher.Shared.create(vertx, cluster, reader, pools.join(pages), settings, schedule.requests());
         PeerCertificates peers = new PeerCertificates(
                 url -> PeerHandshake.run(vertx, url, PeerCertificates.TIMEOUT),
                 () -> cluster.members(),
                 Objects.requireNonNullElse(cluster.options().probeEvery(), PeerCertificates.QUIET_INTERVAL));
-        ClusterChecks checks = new ClusterChecks(vertx, cluster, reader, settings, clock, lag::isOverloaded);
+        ClusterChecks checks = new ClusterChecks(vertx, cluster, reader, settings, schedule.requests());
         UnaryOperator<Look> filter = follower == null ? UnaryOperator.identity() : follower::scraped;
         ScrapeLoop.Shared shared = new ScrapeLoop.Shared(fetching, checks, peers, filter, observer, publisher);
         addMembers(shared);
-        PollLoop loop = new PollLoop(fetching.timers(), clock, cluster.pollEvery(), this::tick);
+        PollLoop loop = schedule.start(
+                cluster,
+                () -> members.stream().allMatch(ScrapeLoop::responds),
+                () -> members.forEach(ScrapeLoop::tick));
         running = new Running(pages, shared, loop);
-        loop.start(PollLoop.phaseOf(cluster.name(), cluster.pollEvery()), STEP);
         return vertx.eventBus()
                 .localConsumer(Addresses.refresh(cluster.name()), this::refresh)
                 .completion();
@@ -167,19 +154,6 @@ final class ClusterScraper extends VerticleBase {
                 .close()
                 .eventually(stopping.shared().checks()::close);
         return follower == null ? closed : Future.join(closed, follower.stop(checkpoints));
-    }
-
-    /** Only begins the looks: if it waited for them, the slowest member would delay the others' next tick. */
-    private Future<?> tick(PollLoop.Tick tick) {
-        lag.onTick(tick.late());
-        if (observer.backlog().toMillis()
-                > Math.max(
-                        MIN_BACKLOG_MILLIS,
-                        Math.min(MAX_BACKLOG_MILLIS, cluster.pollEvery().toMillis() / 2))) {
-            return Future.succeededFuture();
-        }
-        members.forEach(ScrapeLoop::tick);
-        return Future.succeededFuture();
     }
 
     /** When one member may have died, the others show what that means for the cluster. */

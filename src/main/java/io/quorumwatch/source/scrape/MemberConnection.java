@@ -16,6 +16,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberConnection {
 
+    private static final Duration MAX_LAG = Duration.ofMillis(50);
+
     /** Shorter than that of checks, as the next scrape is due soon. */
-    private static final Deadline.Grace GRACE =
-            new Deadline.Grace(Duration.ofMillis(50), Duration.ofMillis(100), () -> false);
+    private static final Duration EXTENSION = Duration.ofMillis(100);
 
     private static final RequestFailure CANCELLED = RequestFailure.of(ScrapeFailure.INTERNAL);
     private static final int BAD_REQUEST = 400;
@@ -58,13 +60,14 @@ final class MemberConnection {
             Connector connector,
             IntakePool intakes,
             Timers timers,
-            AgentClock clock) {
+            AgentClock clock,
+            BooleanSupplier overloaded) {
         this.target = target;
         this.inquiry = inquiry;
         this.connector = connector;
         this.intakes = intakes;
         this.clock = clock;
-        deadline = new Deadline(timers, clock, GRACE, this::onTimeout);
+        deadline = new Deadline(timers, clock, new Deadline.Grace(MAX_LAG, EXTENSION, overloaded), this::onTimeout);
     }
 
     /** The handler runs when the member closes the idle connection without having announced it. */

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +50,8 @@ final class MemberFetcher {
             IntakePool json,
             Map<JsonRequest.Keep, IntakePool> filtered,
             Timers timers,
-            AgentClock clock) {
+            AgentClock clock,
+            BooleanSupplier overloaded) {
 
         /** The caller keeps the ownership of {@code metrics}, which may serve several clusters. */
         static Shared create(
@@ -57,7 +60,7 @@ final class MemberFetcher {
                 LookReader reader,
                 IntakePool metrics,
                 ScrapeSettings settings,
-                AgentClock clock) {
+                Runner.Settings requests) {
             int limit = JsonRequest.MAX_BODY_BYTES;
             IntakePool json = new IntakePool(
                     PageFormat.NONE,
@@ -73,7 +76,16 @@ final class MemberFetcher {
                 }
             }
             Connector connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
-            return new Shared(cluster, reader, connector, metrics, json, filtered, Timers.of(vertx), clock);
+            return new Shared(
+                    cluster,
+                    reader,
+                    connector,
+                    metrics,
+                    json,
+                    filtered,
+                    requests.timers(),
+                    requests.clock(),
+                    requests.overloaded());
         }
 
         Future<Void> close() {
@@ -225,7 +237,8 @@ final class MemberFetcher {
                     json == null ? shared.connector() : shared.connector().acceptingJson();
             IntakePool intakes =
                     json == null ? shared.metrics() : shared.filtered().getOrDefault(json.keep(), shared.json());
-            connection = new MemberConnection(target, inquiry, connector, intakes, shared.timers(), shared.clock());
+            connection = new MemberConnection(
+                    target, inquiry, connector, intakes, shared.timers(), shared.clock(), shared.overloaded());
             connection.dateHandler(memberClock::onResponse);
         }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Scrapes all clusters. Each cluster is a verticle of its own under this one, so Vert.x deals the clusters out to all event loops,
  * while what belongs to one cluster stays on one loop and needs no lock. Many clusters are not begun all at once, see
- * {@link GentleStart}.
+ * {@link StartQueue}.
  */
 public final class MemberScraper extends VerticleBase {
 
@@ -44,7 +44,7 @@ public final class MemberScraper extends VerticleBase {
     /** The changes that are under way; each waits for the one before. */
     private Future<Void> applied = Future.succeededFuture();
 
-    private @Nullable GentleStart adding;
+    private @Nullable StartQueue adding;
 
     /**
      * Scrapes nothing before {@link #apply}.
@@ -108,13 +108,14 @@ public final class MemberScraper extends VerticleBase {
     }
 
     private Future<Void> addMissing(List<ClusterConfig> wanted) {
+        StartQueue starting = new StartQueue(Timers.of(vertx), clock, observer::backlog);
         List<Supplier<Future<Void>>> missing = new ArrayList<>();
         for (ClusterConfig cluster : wanted) {
             if (!deployed.containsKey(cluster.name())) {
-                missing.add(() -> add(cluster));
+                missing.add(() -> add(cluster, starting));
             }
         }
-        GentleStart starting = new GentleStart(Timers.of(vertx), clock);
+
         adding = starting;
         return starting.run(missing);
     }
@@ -127,10 +128,17 @@ public final class MemberScraper extends VerticleBase {
         return Future.succeededFuture();
     }
 
-    private Future<Void> add(ClusterConfig cluster) {
+    private Future<Void> add(ClusterConfig cluster, StartQueue queue) {
         try {
             ClusterScraper scraper = new ClusterScraper(
-                    cluster, readers.apply(cluster), publisher, observer, pools, checkpoints, settings, clock);
+                    cluster,
+                    readers.apply(cluster),
+                    publisher,
+                    observer,
+                    pools,
+                    checkpoints,
+                    settings,
+                    new ScrapeSchedule(Timers.of(vertx), clock, observer::backlog, queue::isPacing));
             return vertx.deployVerticle(scraper)
                     .onSuccess(id -> deployed.put(cluster.name(), new Deployed(cluster, scraper, id)))
                     .mapEmpty();

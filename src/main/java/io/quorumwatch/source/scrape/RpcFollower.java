@@ -172,7 +172,13 @@ final class RpcFollower {
             this.member = member;
             this.lane = lane;
             connection = new MemberConnection(
-                    target, coordinator.limit(member.name(), unused -> body), connector, intakes, timers, clock);
+                    target,
+                    coordinator.limit(member.name(), unused -> body),
+                    connector,
+                    intakes,
+                    timers,
+                    clock,
+                    () -> false);
         }
 
         void send() {

@@ -235,6 +235,10 @@ final class ScrapeLoop {
         }
     }
 
+    boolean responds() {
+        return latest != null && latest.failure() == null;
+    }
+
     private boolean timesOut() {
         return latest != null && latest.failure() == ScrapeFailure.TIMEOUT;
     }

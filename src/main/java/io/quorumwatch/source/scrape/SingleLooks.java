@@ -2,7 +2,9 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
@@ -64,8 +66,13 @@ public final class SingleLooks extends VerticleBase {
         for (ClusterConfig cluster : clusters) {
             LookReader reader = readers.apply(cluster);
             IntakePool intakes = new IntakePool(reader.format(), reader.parsers(settings.limits()), settings);
-            MemberFetcher.Shared fetching =
-                    MemberFetcher.Shared.create(vertx, cluster, reader, intakes, settings, clock);
+            MemberFetcher.Shared fetching = MemberFetcher.Shared.create(
+                    vertx,
+                    cluster,
+                    reader,
+                    intakes,
+                    settings,
+                    new Runner.Settings(Timers.of(vertx), clock, cluster.scrapeTimeout(), () -> false));
             shared.add(fetching);
             for (MemberConfig member : cluster.members()) {
                 if (member.metrics() != null) {
