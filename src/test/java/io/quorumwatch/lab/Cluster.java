@@ -50,7 +50,10 @@ public interface Cluster extends AutoCloseable {
         written.andThen(usable).accept(write(member, 1));
     }
 
-    Optional<Host> leader();
+    /** Runs the command that a step names by this key. Commands that the lab does not know have no effect. */
+default void run(String command, List<Host> members) {}
+
+Optional<Host> leader();
 
     int peerPort();
 

@@ -91,7 +91,7 @@ public final class CommonFaults {
         return cluster.write(through, bytes);
     }
 
-    private static void startIfStopped(Cluster cluster, Host host) {
+    public static synchronized void startIfStopped(Cluster cluster, Host host) {
         if (!host.isRunning()) {
             cluster.start(host);
         }

@@ -1,5 +1,7 @@
 package io.quorumwatch.lab;
 
+import io.quorumwatch.lab.zipnet.Zipnet;
+import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.lab.score.Report;
 import io.quorumwatch.lab.score.Score;
@@ -72,6 +74,9 @@ final class Lab implements Callable<Integer> {
             description = "Run the faults that affect only the agent, against one healthy cluster")
     private boolean agentFaults;
 
+@Option(names = "--drills", description = "Follow the steps in the messages, and report whether clients recover")
+private boolean drills;
+
     @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
     private int parallel = 8;
 
@@ -120,7 +125,7 @@ final class Lab implements Callable<Integer> {
         Path directory = replayed != null ? replayed : stored;
         List<Plan> plans = List.of();
         try {
-            system = Systems.named(name, server());
+            system = drills && name.equals("zipnet") ? new Zipnet(server()) : Systems.named(name, server());
             if (membership) {
                 List<String> scenarios = kinds == null ? MembershipLab.SCENARIOS : kinds;
                 require(MembershipLab.SCENARIOS.containsAll(scenarios), "the scenarios are " + MembershipLab.SCENARIOS);
@@ -133,7 +138,14 @@ final class Lab implements Callable<Integer> {
                 require(AgentFaults.KINDS.containsAll(chosen), "the faults are " + AgentFaults.KINDS);
                 require(output != null && !Files.exists(output), "--agent-faults needs a new directory in --to");
                 return AgentLab.run(system, chosen, output.toAbsolutePath()) ? 0 : 1;
-            } else if (directory == null) {
+            } else if (drills) {
+ List<String> names = system.drills().stream().map(Drill::name).toList();
+ require(kinds == null || names.containsAll(kinds), "the drills are " + names);
+ require(parallel >= 1, "--parallel must be at least 1");
+ require(output != null && !Files.exists(output), "--drills needs a new directory in --to");
+ List<Drill> chosen = system.drills().stream().filter(drill -> kinds == null || kinds.contains(drill.name())).toList();
+ return DrillLab.run(system, chosen, parallel, output.toAbsolutePath()) ? 0 : 1;
+} else if (directory == null) {
                 plans = plans(system);
             } else {
                 require(replayed == null || stored == null, "--replay and --score exclude each other");

@@ -1,5 +1,7 @@
 package io.quorumwatch.lab;
 
+import java.util.Optional;
+import io.vertx.core.json.JsonObject;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorumwatch.lab.score.Observed;
@@ -55,8 +57,23 @@ final class LiveAgent implements AutoCloseable {
             exchange.sendResponseHeaders(204, -1);
             exchange.close();
         });
-        webhook.start();
+        webhook.createContext("/chat", exchange -> {
+ String text = Buffer.buffer(exchange.getRequestBody().readAllBytes()).toString();
+ exchange.sendResponseHeaders(204, -1);
+ exchange.close();
+ openLink(text);
+});
+webhook.start();
     }
+
+private void openLink(String message) {
+ for (JsonNode incident : get("/api/v1/incidents").json().path("incidents")) {
+  Watch watch = watches.get(incident.path("watched").asText());
+  if (watch != null && message.contains(incident.path("id").asText())) {
+   watch.latestMessage = new JsonObject(incident.toString()).put("text", message);
+  }
+ }
+}
 
     /** Adds a cluster, given as its entry in the configuration. The first one starts the agent. */
     synchronized Watch watch(String cluster, List<String> members, String entry) {
@@ -100,7 +117,11 @@ final class LiveAgent implements AutoCloseable {
     }
 
     private String configuration() {
-        return "http: {write-token-file: %s}\nnotify: {webhooks: ['http://127.0.0.1:%d/']}\nclusters:\n%s"
+        return """
+                http: {write-token-file: %1$s, external-url: 'http://agent.test'}
+                notify: {webhooks: ['http://127.0.0.1:%2$d/', {url: 'http://127.0.0.1:%2$d/chat', template: mattermost}]}
+                clusters:
+                %3$s"""
                 .formatted(
                         token,
                         webhook.getAddress().getPort(),
@@ -142,7 +163,8 @@ final class LiveAgent implements AutoCloseable {
         private final List<IncidentChange> incidents = new ArrayList<>();
         private final List<Advice> advice = new ArrayList<>();
         private final List<Map<String, Object>> messages = new CopyOnWriteArrayList<>();
-        private int lagging;
+        private volatile @Nullable JsonObject latestMessage;
+private int lagging;
         private Undo polling = Undo.NOTHING;
 
         private Watch(String cluster, List<String> members, String entry) {
@@ -179,7 +201,10 @@ final class LiveAgent implements AutoCloseable {
                     .forEach(incident -> IncidentChange.of(Time.now(), incident).appendTo(incidents));
         }
 
-        synchronized boolean isServing() {
+    /** The latest chat message as {@code text}, with the incident that it linked to when it arrived. */
+Optional<JsonObject> latestMessage() { return Optional.ofNullable(latestMessage); }
+
+synchronized boolean isServing() {
             return !health.isEmpty() && health.get(health.size() - 1).code() == 200;
         }
 

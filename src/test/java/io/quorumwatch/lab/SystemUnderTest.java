@@ -1,5 +1,8 @@
 package io.quorumwatch.lab;
 
+import io.quorumwatch.lab.testbed.Undo;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.score.Expectations;
 import io.quorumwatch.lab.testbed.Testbed;
 import java.nio.file.Path;
@@ -29,4 +32,16 @@ public interface SystemUnderTest extends Expectations {
 
     /** Whether a line of a metrics response belongs in a recording. */
     boolean isRecorded(String line);
+
+    default List<Drill> drills() { return CommonDrills.ofMajority(); }
+
+default int drillMembers() { return 3; }
+
+/** Like {@link #create}, with the settings that the drill needs. */
+default Cluster createFor(Testbed testbed, Drill drill) {
+ return create(testbed, List.of(Fault.of(drill.name(), Fault.Target.ALL, (cluster, targets) -> Undo.NOTHING)));
+}
+
+/** How many clusters can run at the same time. */
+default int maxClusters() { return Testbed.MAX_CLUSTERS; }
 }

@@ -1,5 +1,8 @@
 package io.quorumwatch.lab.etcd;
 
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import io.quorumwatch.lab.drill.Records;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.lab.Resizable;
 import io.quorumwatch.lab.testbed.Commands;
@@ -24,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An etcd cluster with default timeouts, reached through its JSON gateway. */
-final class EtcdMembers implements Resizable {
+final class EtcdMembers implements Resizable, Records {
 
     static final int CLIENT_PORT = 2379;
 
@@ -118,6 +121,14 @@ final class EtcdMembers implements Resizable {
     }
 
     @Override
+public boolean create(Host member, int number) { return post(member, "/v3/kv/put", key(number)).isPresent(); }
+
+@Override
+public boolean exists(Host member, int number) { return post(member, "/v3/kv/range", key(number)).filter(range -> range.has("kvs")).isPresent(); }
+
+private static String key(int number) { return JsonObject.of("key", Base64.getEncoder().encodeToString(("record-" + number).getBytes(StandardCharsets.UTF_8))).encode(); }
+
+@Override
     public Optional<Host> leader() {
         return testbed.hosts().stream()
                 .filter(host -> post(host, "/v3/maintenance/status", "{}")

@@ -1,5 +1,6 @@
 package io.quorumwatch.lab.hashicorp;
 
+import io.quorumwatch.lab.drill.Records;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What the three systems share: a token file for the agent, and mutual TLS in a secure testbed. */
-interface Secured extends Cluster {
+interface Secured extends Cluster, Records {
 
     default String scheme() {
         return testbed().isSecure() ? "https" : "http";

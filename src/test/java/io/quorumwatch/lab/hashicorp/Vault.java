@@ -1,6 +1,11 @@
 package io.quorumwatch.lab.hashicorp;
 
-import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.drill.Drill;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.drill.Defect;
+import io.quorumwatch.lab.testbed.PeerCertificates;
+import io.quorumwatch.bus.Action.Aspect;
+import  io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Scenarios;
@@ -50,6 +55,9 @@ public final class Vault implements SystemUnderTest {
     }
 
     @Override
+public List<Drill> drills() { return CommonDrills.ofMajority(Drill.outage("sealed-standbys", Vault::sealStandbys), Drill.outage("incomplete-chain", Vault::omitIntermediate)); }
+
+@Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         List<String> kinds = faults.stream().map(Fault::kind).toList();
         // The agent's token is optional, so the lab tests both ways.
@@ -77,4 +85,17 @@ public final class Vault implements SystemUnderTest {
     public boolean isRecorded(String line) {
         return RECORDED.matcher(line).lookingAt();
     }
+
+    private static List<Defect> sealStandbys(Cluster cluster, List<Host> members) {
+ return members.stream().skip(1).map(member -> Defect.on(member, ((VaultNodes) cluster).restartSealed(member)).orCommand("unseal")).toList();
+}
+
+/** Trusting the intermediate in the agent hides the outage, and helps no client. */
+private static List<Defect> omitIntermediate(Cluster cluster, List<Host> members) {
+ PeerCertificates certificates = cluster.testbed().certificates();
+ Undo complete = certificates.omitIntermediate(members);
+ Undo reload = () -> members.forEach(cluster::reloadCertificates);
+ reload.close();
+ return List.of(Defect.on(members, Undo.all(List.of(complete, reload)), Aspect.CERTIFICATES), Defect.inDependency(Aspect.AGENT, certificates::trustIntermediate));
+}
 }

@@ -1,6 +1,13 @@
 package io.quorumwatch.lab.netsy;
 
-import static io.quorumwatch.lab.Fault.Target.ALL;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.drill.Drill;
+import java.util.function.BiFunction;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.drill.Defect;
+import io.quorumwatch.bus.Action.Aspect;
+import  static io.quorumwatch.lab.Fault.Target.ALL;
 import static io.quorumwatch.lab.Fault.Target.LEADER;
 
 import io.quorumwatch.lab.Cluster;
@@ -25,7 +32,9 @@ public final class Netsy implements SystemUnderTest {
     /** These run on the synchronous write path, and the others on the quorum path. */
     private static final Set<String> SYNCHRONOUS = Set.of("storage-slow", "storage-down", "full-disk");
 
-    private final Path server;
+    private static final String EXPIRED = "certificates-expired";
+
+private final Path server;
 
     public Netsy(Path server) {
         this.server = server;
@@ -64,6 +73,12 @@ public final class Netsy implements SystemUnderTest {
     }
 
     @Override
+public List<Drill> drills() { return List.of(supervised("kill-all", CommonDrills::kill),
+supervised("storage-down", (nodes, members) -> List.of(Defect.inDependency(Aspect.STORAGE, nodes.stopStorage()))),
+supervised("storage-interrupted", (nodes, members) -> { try (Undo unused = nodes.stopStorage()) { Time.sleep(Duration.ofSeconds(30)); } return List.of(); }),
+supervised(EXPIRED, (nodes, members) -> List.of(Defect.on(members, nodes.awaitExpiry(), Aspect.CERTIFICATES)))); }
+
+@Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         return new NetsyNodes(
                 server, testbed, SYNCHRONOUS.contains(faults.get(0).kind()));
@@ -98,4 +113,15 @@ public final class Netsy implements SystemUnderTest {
     public boolean isRecorded(String line) {
         return (line.startsWith("netsy_") && !line.contains("_bucket{")) || line.startsWith("process_cpu");
     }
+
+    private static Drill supervised(String name, BiFunction<NetsyNodes, List<Host>, List<Defect>> fault) {
+ return Drill.outage(name, (cluster, members) -> { NetsyNodes nodes = (NetsyNodes) cluster; nodes.supervise(); return fault.apply(nodes, members); });
+}
+
+@Override
+public Cluster createFor(Testbed testbed, Drill drill) {
+ NetsyNodes nodes = new NetsyNodes(server, testbed, true);
+ if (drill.name().equals(EXPIRED)) { nodes.useCertificatesValidFor(Duration.ofSeconds(100)); }
+ return nodes;
+}
 }

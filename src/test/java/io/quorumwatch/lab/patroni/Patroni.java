@@ -1,6 +1,10 @@
 package io.quorumwatch.lab.patroni;
 
-import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.drill.Drill;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.drill.Defect;
+import io.quorumwatch.bus.Action.Aspect;
+import  io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Fault.Target;
@@ -114,6 +118,12 @@ public final class Patroni implements SystemUnderTest {
     }
 
     @Override
+public List<Drill> drills() { return List.of(CommonDrills.KILL_ALL,
+Drill.outage(STORE_FROZEN, (cluster, members) -> List.of(Defect.inDependency(Aspect.DCS, ((PatroniNodes) cluster).store().freeze()))),
+Drill.outage(POSTMASTER_FROZEN, (cluster, members) -> List.of(Defect.on(members.get(0), ((PatroniNodes) cluster).freezePostmaster(members.get(0)), Aspect.PROCESS))),
+Drill.outage("no-successor", (cluster, members) -> ((PatroniNodes) cluster).loseLaggedPrimary(members))); }
+
+@Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         PatroniNodes.Mode mode = switch (faults.get(0).kind()) {
             case ROLLING_STRICT, STANDBY_KILLED -> PatroniNodes.Mode.STRICT;

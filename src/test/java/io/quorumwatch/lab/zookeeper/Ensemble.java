@@ -1,5 +1,6 @@
 package io.quorumwatch.lab.zookeeper;
 
+import io.quorumwatch.lab.drill.Records;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 import javax.net.SocketFactory;
 
 /** A ZooKeeper ensemble as a default installation runs it: with the AdminServer, and without a metrics provider. */
-final class Ensemble implements Cluster {
+final class Ensemble implements Cluster, Records {
 
     static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
@@ -188,6 +189,12 @@ final class Ensemble implements Cluster {
     }
 
     @Override
+public boolean create(Host member, int number) { return ZooKeeperClient.createRecord(sockets(), new InetSocketAddress(member.address(), CLIENT_PORT), number); }
+
+@Override
+public boolean exists(Host member, int number) { return ZooKeeperClient.hasRecord(sockets(), new InetSocketAddress(member.address(), CLIENT_PORT), number); }
+
+@Override
     public Optional<Host> leader() {
         return testbed.hosts().stream()
                 .filter(host -> Http.send(host, ADMIN_PORT, "GET /commands/leader", "")

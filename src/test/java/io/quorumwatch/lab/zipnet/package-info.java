@@ -1,0 +1,2 @@
+/** A zipnet committee on real mosaik. */
+package io.quorumwatch.lab.zipnet;
