@@ -2,6 +2,7 @@ package io.quorumwatch.incident;
 
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.RestartDowntime;
+import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.ServiceTimeline.Period;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
@@ -14,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class DowntimeBudget {
 
     private static final Duration WINDOW = Duration.ofMinutes(5);
-    private static final Duration BUDGET = Duration.ofSeconds(30);
+
+    /** The budget is a tenth of the window. */
+    private static final int WINDOW_PER_BUDGET = 10;
 
     private DowntimeBudget() {}
 
@@ -36,9 +39,16 @@ final class DowntimeBudget {
         }
         Duration lost = counted.stream().map(Period::length).reduce(Duration.ZERO, Duration::plus);
         Duration toleratedAtOnce = state.plan().electionAllowance().plus(Interruption.provenPending(pageAfter));
-        return lost.compareTo(BUDGET) >= 0 && lost.compareTo(toleratedAtOnce) >= 0
+        return lost.compareTo(budget(state.timeline(), now)) >= 0 && lost.compareTo(toleratedAtOnce) >= 0
                 ? counted.get(0).from()
                 : null;
+    }
+
+    /** Unseen time earns no budget: an agent that keeps pausing sees only a part of each downtime. */
+    private static Duration budget(ServiceTimeline timeline, Instant now) {
+        long unseenMs = timeline.totals().unseenMs()
+                - timeline.totalsUntil(now.minus(WINDOW)).unseenMs();
+        return WINDOW.minusMillis(unseenMs).dividedBy(WINDOW_PER_BUDGET);
     }
 
     /** A rolling restart takes each member down once. */

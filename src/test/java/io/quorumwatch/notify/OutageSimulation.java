@@ -196,6 +196,10 @@ final class OutageSimulation {
                         world.pagerDuty.messages.stream().map(each -> line(each.at(), "  " + each.key() + ": " + each)),
                         person.byAlertmanager.stream()
                                 .map(each -> line(each.at(), "  Alertmanager pages, outage " + each.outage())),
+                        evaluations().stream()
+                                .flatMap(each -> each.snapshot().state().timeline().periods().stream())
+                                .map(period ->
+                                        line(period.from(), "  timeline: " + period.kind() + " " + period.evidence())),
                         Stream.of(line(now(), "end")))
                 .flatMap(lines -> lines)
                 .sorted()

@@ -41,7 +41,8 @@ class OutageSimulationTest {
     private static final int UNSEEN_PAGE_SECONDS = 80;
     private static final int FLAP_SECONDS = 120;
 
-    private static final List<Integer> REGRESSIONS = List.of(33, 57, 63, 88, 107, 113, 214, 247, 732, 2082, 3543, 5557);
+    private static final List<Integer> REGRESSIONS =
+            List.of(33, 57, 63, 88, 107, 113, 214, 247, 732, 1177, 2082, 3543, 5557);
 
     private OutageSimulation simulation;
     private int outages;
