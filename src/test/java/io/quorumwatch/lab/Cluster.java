@@ -51,9 +51,9 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Runs the command that a step names by this key. Commands that the lab does not know have no effect. */
-default void run(String command, List<Host> members) {}
+    default void run(String command, List<Host> members) {}
 
-Optional<Host> leader();
+    Optional<Host> leader();
 
     int peerPort();
 

@@ -1,25 +1,25 @@
 package io.quorumwatch.lab;
 
+import io.quorumwatch.bus.Action;
+import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.Consumer;
-import java.util.HashSet;
-import java.util.Optional;
-import java.time.Duration;
-import java.util.OptionalInt;
 import io.quorumwatch.lab.drill.Drill;
-import java.util.List;
 import io.quorumwatch.lab.drill.Operator;
-import io.vertx.core.json.JsonObject;
-import java.util.OptionalLong;
 import io.quorumwatch.lab.drill.Workload;
-import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Time;
-import io.quorumwatch.bus.Action;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One drill: the operator follows the latest message, or else the rest of its procedure, until clients recover. */
 final class DrillRun {
@@ -41,12 +41,21 @@ final class DrillRun {
      */
     record Result(String drill, List<String> steps, OptionalLong recoveredSeconds, OptionalInt lost, String harm) {
 
-        static final String HEADER = "| Drill | Steps | Clients recovered after | Lost writes | Harm |\n|---|---|--:|--:|---|";
+        static final String HEADER =
+                "| Drill | Steps | Clients recovered after | Lost writes | Harm |\n|---|---|--:|--:|---|";
 
-        boolean recoveredPromptly() { return recoveredSeconds.isPresent() && !steps.isEmpty() && steps.size() <= 2; }
+        boolean recoveredPromptly() {
+            return recoveredSeconds.isPresent() && !steps.isEmpty() && steps.size() <= 2;
+        }
 
         String markdown() {
-            return "| %s | %s | %s | %s | %s |".formatted(drill, String.join(", ", steps), recoveredSeconds.isPresent() ? recoveredSeconds.getAsLong() + " s" : "never", lost.isPresent() ? lost.getAsInt() : "not checked", harm);
+            return "| %s | %s | %s | %s | %s |"
+                    .formatted(
+                            drill,
+                            String.join(", ", steps),
+                            recoveredSeconds.isPresent() ? recoveredSeconds.getAsLong() + " s" : "never",
+                            lost.isPresent() ? lost.getAsInt() : "not checked",
+                            harm);
         }
     }
 
@@ -67,30 +76,42 @@ final class DrillRun {
     }
 
     Result play() {
-        Time.require("the cluster is healthy", Duration.ofMinutes(2), () -> agent.isServing() && workload.isServedFor(BASELINE));
+        Time.require(
+                "the cluster is healthy",
+                Duration.ofMinutes(2),
+                () -> agent.isServing() && workload.isServedFor(BASELINE));
         Host leader = cluster.leader().orElseThrow();
-        List<Host> members = Stream.concat(Stream.of(leader), cluster.testbed().others(List.of(leader)).stream()).toList();
-        try (Operator operator = new Operator(cluster, drill.injector().inject(cluster, members), agent::restartAdvice, log)) {
+        List<Host> members = Stream.concat(Stream.of(leader), cluster.testbed().others(List.of(leader)).stream())
+                .toList();
+        try (Operator operator =
+                new Operator(cluster, drill.injector().inject(cluster, members), agent::restartAdvice, log)) {
             long injectedAt = Time.now();
             log.accept("injected; " + leader.name() + " was the leader");
             OptionalLong recoveredAt = respond(operator);
             if (recoveredAt.isEmpty()) {
                 boolean hidden = agent.isServing() && !workload.isServedFor(Duration.ZERO);
-                return new Result(drill.name(), steps, recoveredAt, OptionalInt.empty(), hidden ? "health is green" : "");
+                return new Result(
+                        drill.name(), steps, recoveredAt, OptionalInt.empty(), hidden ? "health is green" : "");
             }
             OptionalInt lost = workload.lost();
             String harm = lost.orElse(0) > 0 && !operator.wasWarnedOfLoss() ? "lost writes without a warning" : "";
-            return new Result(drill.name(), steps, OptionalLong.of((recoveredAt.getAsLong() - injectedAt) / 1000), lost, harm);
+            return new Result(
+                    drill.name(), steps, OptionalLong.of((recoveredAt.getAsLong() - injectedAt) / 1000), lost, harm);
         }
     }
 
     /** Returns when clients recovered. */
     private OptionalLong respond(Operator operator) {
-        if (!Time.await(MESSAGE_TIMEOUT, () -> latestMessage().filter(this::callsForAction).isPresent())) { return OptionalLong.empty(); }
+        if (!Time.await(
+                MESSAGE_TIMEOUT,
+                () -> latestMessage().filter(this::callsForAction).isPresent())) {
+            return OptionalLong.empty();
+        }
         for (int attempt = 0; attempt < MAX_STEPS; attempt++) {
             long actedAt = Time.now();
             latestMessage().ifPresent(message -> follow(message, operator));
-            if (Time.await(PATIENCE, () -> workload.isServedFor(STABLE) && (!drill.partial() || operator.hasRepairedAll()))) {
+            if (Time.await(
+                    PATIENCE, () -> workload.isServedFor(STABLE) && (!drill.partial() || operator.hasRepairedAll()))) {
                 return OptionalLong.of(Math.max(actedAt, workload.servedSince()));
             }
         }
@@ -98,12 +119,17 @@ final class DrillRun {
     }
 
     private boolean callsForAction(JsonObject message) {
-        return drill.partial() || (!message.getString("severity").equals("warning") && !workload.isServedFor(Duration.ZERO));
+        return drill.partial()
+                || (!message.getString("severity").equals("warning") && !workload.isServedFor(Duration.ZERO));
     }
 
     private void follow(JsonObject message, Operator operator) {
         JsonObject json = message.getJsonObject("step");
-        FirstStep step = JsonForm.read(Incident.class, message.getMap()).causes().stream().filter(cause -> cause.cause().equals(json.getString("cause"))).findFirst().orElseThrow().firstStep();
+        FirstStep step = JsonForm.read(Incident.class, message.getMap()).causes().stream()
+                .filter(cause -> cause.cause().equals(json.getString("cause")))
+                .findFirst()
+                .orElseThrow()
+                .firstStep();
         List<Action> actions = tried.contains(step.actions()) ? step.then() : step.actions();
         if (!actions.isEmpty() && tried.add(actions)) {
             log.accept(message.getString("text"));

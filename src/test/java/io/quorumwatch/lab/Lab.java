@@ -1,13 +1,13 @@
 package io.quorumwatch.lab;
 
-import io.quorumwatch.lab.zipnet.Zipnet;
-import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.score.Report;
 import io.quorumwatch.lab.score.Score;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.zipnet.Zipnet;
 import io.quorumwatch.log.Logging;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -74,8 +74,8 @@ final class Lab implements Callable<Integer> {
             description = "Run the faults that affect only the agent, against one healthy cluster")
     private boolean agentFaults;
 
-@Option(names = "--drills", description = "Follow the steps in the messages, and report whether clients recover")
-private boolean drills;
+    @Option(names = "--drills", description = "Follow the steps in the messages, and report whether clients recover")
+    private boolean drills;
 
     @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
     private int parallel = 8;
@@ -139,13 +139,15 @@ private boolean drills;
                 require(output != null && !Files.exists(output), "--agent-faults needs a new directory in --to");
                 return AgentLab.run(system, chosen, output.toAbsolutePath()) ? 0 : 1;
             } else if (drills) {
- List<String> names = system.drills().stream().map(Drill::name).toList();
- require(kinds == null || names.containsAll(kinds), "the drills are " + names);
- require(parallel >= 1, "--parallel must be at least 1");
- require(output != null && !Files.exists(output), "--drills needs a new directory in --to");
- List<Drill> chosen = system.drills().stream().filter(drill -> kinds == null || kinds.contains(drill.name())).toList();
- return DrillLab.run(system, chosen, parallel, output.toAbsolutePath()) ? 0 : 1;
-} else if (directory == null) {
+                List<String> names = system.drills().stream().map(Drill::name).toList();
+                require(kinds == null || names.containsAll(kinds), "the drills are " + names);
+                require(parallel >= 1, "--parallel must be at least 1");
+                require(output != null && !Files.exists(output), "--drills needs a new directory in --to");
+                List<Drill> chosen = system.drills().stream()
+                        .filter(drill -> kinds == null || kinds.contains(drill.name()))
+                        .toList();
+                return DrillLab.run(system, chosen, parallel, output.toAbsolutePath()) ? 0 : 1;
+            } else if (directory == null) {
                 plans = plans(system);
             } else {
                 require(replayed == null || stored == null, "--replay and --score exclude each other");

@@ -1,7 +1,5 @@
 package io.quorumwatch.lab;
 
-import java.util.Optional;
-import io.vertx.core.json.JsonObject;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.quorumwatch.lab.score.Observed;
@@ -13,6 +11,7 @@ import io.quorumwatch.lab.testbed.Undo;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.HttpProbe.Answer;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -58,22 +58,23 @@ final class LiveAgent implements AutoCloseable {
             exchange.close();
         });
         webhook.createContext("/chat", exchange -> {
- String text = Buffer.buffer(exchange.getRequestBody().readAllBytes()).toString();
- exchange.sendResponseHeaders(204, -1);
- exchange.close();
- openLink(text);
-});
-webhook.start();
+            String text =
+                    Buffer.buffer(exchange.getRequestBody().readAllBytes()).toString();
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+            openLink(text);
+        });
+        webhook.start();
     }
 
-private void openLink(String message) {
- for (JsonNode incident : get("/api/v1/incidents").json().path("incidents")) {
-  Watch watch = watches.get(incident.path("watched").asText());
-  if (watch != null && message.contains(incident.path("id").asText())) {
-   watch.latestMessage = new JsonObject(incident.toString()).put("text", message);
-  }
- }
-}
+    private void openLink(String message) {
+        for (JsonNode incident : get("/api/v1/incidents").json().path("incidents")) {
+            Watch watch = watches.get(incident.path("watched").asText());
+            if (watch != null && message.contains(incident.path("id").asText())) {
+                watch.latestMessage = new JsonObject(incident.toString()).put("text", message);
+            }
+        }
+    }
 
     /** Adds a cluster, given as its entry in the configuration. The first one starts the agent. */
     synchronized Watch watch(String cluster, List<String> members, String entry) {
@@ -121,8 +122,7 @@ private void openLink(String message) {
                 http: {write-token-file: %1$s, external-url: 'http://agent.test'}
                 notify: {webhooks: ['http://127.0.0.1:%2$d/', {url: 'http://127.0.0.1:%2$d/chat', template: mattermost}]}
                 clusters:
-                %3$s"""
-                .formatted(
+                %3$s""".formatted(
                         token,
                         webhook.getAddress().getPort(),
                         watches.values().stream().map(watch -> watch.entry).collect(Collectors.joining()));
@@ -164,7 +164,7 @@ private void openLink(String message) {
         private final List<Advice> advice = new ArrayList<>();
         private final List<Map<String, Object>> messages = new CopyOnWriteArrayList<>();
         private volatile @Nullable JsonObject latestMessage;
-private int lagging;
+        private int lagging;
         private Undo polling = Undo.NOTHING;
 
         private Watch(String cluster, List<String> members, String entry) {
@@ -201,10 +201,12 @@ private int lagging;
                     .forEach(incident -> IncidentChange.of(Time.now(), incident).appendTo(incidents));
         }
 
-    /** The latest chat message as {@code text}, with the incident that it linked to when it arrived. */
-Optional<JsonObject> latestMessage() { return Optional.ofNullable(latestMessage); }
+        /** The latest chat message as {@code text}, with the incident that it linked to when it arrived. */
+        Optional<JsonObject> latestMessage() {
+            return Optional.ofNullable(latestMessage);
+        }
 
-synchronized boolean isServing() {
+        synchronized boolean isServing() {
             return !health.isEmpty() && health.get(health.size() - 1).code() == 200;
         }
 

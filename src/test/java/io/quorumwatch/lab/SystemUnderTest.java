@@ -1,10 +1,10 @@
 package io.quorumwatch.lab;
 
-import io.quorumwatch.lab.testbed.Undo;
 import io.quorumwatch.lab.drill.CommonDrills;
 import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.score.Expectations;
 import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Undo;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -33,15 +33,21 @@ public interface SystemUnderTest extends Expectations {
     /** Whether a line of a metrics response belongs in a recording. */
     boolean isRecorded(String line);
 
-    default List<Drill> drills() { return CommonDrills.ofMajority(); }
+    default List<Drill> drills() {
+        return CommonDrills.ofMajority();
+    }
 
-default int drillMembers() { return 3; }
+    default int drillMembers() {
+        return 3;
+    }
 
-/** Like {@link #create}, with the settings that the drill needs. */
-default Cluster createFor(Testbed testbed, Drill drill) {
- return create(testbed, List.of(Fault.of(drill.name(), Fault.Target.ALL, (cluster, targets) -> Undo.NOTHING)));
-}
+    /** Like {@link #create}, with the settings that the drill needs. */
+    default Cluster createFor(Testbed testbed, Drill drill) {
+        return create(testbed, List.of(Fault.of(drill.name(), Fault.Target.ALL, (cluster, targets) -> Undo.NOTHING)));
+    }
 
-/** How many clusters can run at the same time. */
-default int maxClusters() { return Testbed.MAX_CLUSTERS; }
+    /** How many clusters can run at the same time. */
+    default int maxClusters() {
+        return Testbed.MAX_CLUSTERS;
+    }
 }

@@ -81,7 +81,7 @@ final class Trial {
                 settings.add("write-check: " + cluster.writeCheck());
             }
             String entry = entry(plan.name(), system, cluster, settings);
-ClusterConfig config = parse(entry, directory);
+            ClusterConfig config = parse(entry, directory);
             try (LiveAgent.Watch watch = agent.watch(plan.name(), names(hosts), entry);
                     TrialRecorder unused = new TrialRecorder(vertx, config, directory, system::isRecorded);
                     Client client = new Client(cluster);
@@ -94,23 +94,32 @@ ClusterConfig config = parse(entry, directory);
     }
 
     /** Starts all members, and waits until each serves. */
-static void form(Cluster cluster) {
- List<Host> hosts = cluster.testbed().hosts();
- hosts.forEach(cluster::start);
- cluster.initialize();
- Time.require("the cluster has formed", TIMEOUT, () -> hosts.stream().allMatch(host -> cluster.write(host, 1)));
-}
+    static void form(Cluster cluster) {
+        List<Host> hosts = cluster.testbed().hosts();
+        hosts.forEach(cluster::start);
+        cluster.initialize();
+        Time.require("the cluster has formed", TIMEOUT, () -> hosts.stream().allMatch(host -> cluster.write(host, 1)));
+    }
 
-/** The cluster's entry in the agent's configuration. */
-static String entry(String name, SystemUnderTest system, Cluster cluster, List<String> settings) {
- return "- {name: %s, profile: %s, members: [%s]%s}\n".formatted(name, system.name(), cluster.testbed().hosts().stream().map(cluster::configuration).collect(Collectors.joining(", ")), settings.stream().map(setting -> ", " + setting).collect(Collectors.joining()));
-}
+    /** The cluster's entry in the agent's configuration. */
+    static String entry(String name, SystemUnderTest system, Cluster cluster, List<String> settings) {
+        return "- {name: %s, profile: %s, members: [%s]%s}\n"
+                .formatted(
+                        name,
+                        system.name(),
+                        cluster.testbed().hosts().stream()
+                                .map(cluster::configuration)
+                                .collect(Collectors.joining(", ")),
+                        settings.stream().map(setting -> ", " + setting).collect(Collectors.joining()));
+    }
 
-static ClusterConfig parse(String entry, Path directory) throws InvalidConfigException {
- return ConfigLoader.parse("clusters:\n" + entry, directory.resolve("lab.yaml"), TestClusters.VOCABULARY).clusters().get(0);
-}
+    static ClusterConfig parse(String entry, Path directory) throws InvalidConfigException {
+        return ConfigLoader.parse("clusters:\n" + entry, directory.resolve("lab.yaml"), TestClusters.VOCABULARY)
+                .clusters()
+                .get(0);
+    }
 
-private Truth play(Sampler sampler) {
+    private Truth play(Sampler sampler) {
         Time.sleep(BASELINE);
         Time.require("the cluster is healthy", TIMEOUT, () -> agent.isServing() && client.servedFor(BASELINE));
         Host leader = cluster.leader().orElseThrow(() -> new IllegalStateException("the cluster has no leader"));

@@ -1,13 +1,12 @@
 package io.quorumwatch.lab.drill;
 
-import io.quorumwatch.lab.testbed.Undo;
-import java.util.Set;
-import io.quorumwatch.lab.testbed.Host;
-import java.util.Collections;
-import java.util.List;
 import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Action.Aspect;
-
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Undo;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 
 /**
  * A part of a fault, which the operator can repair only if a step leads to it.
@@ -18,15 +17,21 @@ import io.quorumwatch.bus.Action.Aspect;
  */
 public record Defect(List<String> places, Set<Aspect> aspects, String command, Undo repair) {
 
-    public static Defect on(Host member, Undo repair, Aspect... aspects) { return on(List.of(member), repair, aspects); }
+    public static Defect on(Host member, Undo repair, Aspect... aspects) {
+        return on(List.of(member), repair, aspects);
+    }
 
     public static Defect on(List<Host> members, Undo repair, Aspect... aspects) {
         return new Defect(members.stream().map(Host::name).toList(), Set.of(aspects), "", repair);
     }
 
-    public static Defect inDependency(Aspect dependency, Undo repair) { return new Defect(List.of(), Set.of(dependency), "", repair); }
+    public static Defect inDependency(Aspect dependency, Undo repair) {
+        return new Defect(List.of(), Set.of(dependency), "", repair);
+    }
 
-    public Defect orCommand(String key) { return new Defect(places, aspects, key, repair); }
+    public Defect orCommand(String key) {
+        return new Defect(places, aspects, key, repair);
+    }
 
     boolean isFoundBy(Action action) {
         boolean rightPlace = places.isEmpty() || !Collections.disjoint(places, action.members());

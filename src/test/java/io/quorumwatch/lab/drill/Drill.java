@@ -1,8 +1,8 @@
 package io.quorumwatch.lab.drill;
 
+import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Host;
 import java.util.List;
-import io.quorumwatch.lab.Cluster;
 
 /**
  * A fault that the operator has to end.
@@ -17,7 +17,11 @@ public record Drill(String name, boolean partial, Injector injector) {
         List<Defect> inject(Cluster cluster, List<Host> members);
     }
 
-    public static Drill outage(String name, Injector injector) { return new Drill(name, false, injector); }
+    public static Drill outage(String name, Injector injector) {
+        return new Drill(name, false, injector);
+    }
 
-    public static Drill degradation(String name, Injector injector) { return new Drill(name, true, injector); }
+    public static Drill degradation(String name, Injector injector) {
+        return new Drill(name, true, injector);
+    }
 }

@@ -1,16 +1,16 @@
 package io.quorumwatch.lab.drill;
 
-import java.util.ArrayList;
-import io.quorumwatch.lab.testbed.Host;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.function.Consumer;
-import java.util.List;
-import io.quorumwatch.lab.testbed.Time;
-import io.quorumwatch.lab.score.Observed;
-import io.quorumwatch.lab.CommonFaults;
-import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.bus.Action;
+import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.CommonFaults;
+import io.quorumwatch.lab.score.Observed;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Time;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Carries out the actions of steps. It repairs only what they lead to, and restarts only with approval. */
 public final class Operator implements AutoCloseable {
@@ -25,7 +25,8 @@ public final class Operator implements AutoCloseable {
     private final Consumer<String> log;
     private boolean warnedOfLoss;
 
-    public Operator(Cluster cluster, List<Defect> defects, Function<String, Observed.Advice> advice, Consumer<String> log) {
+    public Operator(
+            Cluster cluster, List<Defect> defects, Function<String, Observed.Advice> advice, Consumer<String> log) {
         this.cluster = cluster;
         this.defects = new ArrayList<>(defects);
         this.advice = advice;
@@ -35,8 +36,11 @@ public final class Operator implements AutoCloseable {
     public void perform(Action action) {
         log.accept(action.toString());
         warnedOfLoss |= action.losesWrites();
-        List<Host> members = action.members().stream().limit(action.count())
-            .flatMap(name -> cluster.testbed().hosts().stream().filter(host -> host.name().equals(name))).toList();
+        List<Host> members = action.members().stream()
+                .limit(action.count())
+                .flatMap(name -> cluster.testbed().hosts().stream()
+                        .filter(host -> host.name().equals(name)))
+                .toList();
         switch (action.kind()) {
             case START -> members.forEach(member -> CommonFaults.startIfStopped(cluster, member));
             case STOP -> members.forEach(Host::kill);
@@ -75,11 +79,17 @@ public final class Operator implements AutoCloseable {
         }
     }
 
-    public boolean hasRepairedAll() { return defects.isEmpty(); }
+    public boolean hasRepairedAll() {
+        return defects.isEmpty();
+    }
 
-    public boolean wasWarnedOfLoss() { return warnedOfLoss; }
+    public boolean wasWarnedOfLoss() {
+        return warnedOfLoss;
+    }
 
     /** Ends the rest of the fault. */
     @Override
-    public void close() { defects.forEach(defect -> defect.repair().close()); }
+    public void close() {
+        defects.forEach(defect -> defect.repair().close());
+    }
 }

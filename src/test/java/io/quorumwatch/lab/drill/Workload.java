@@ -1,15 +1,15 @@
 package io.quorumwatch.lab.drill;
 
-import java.util.HashSet;
-import io.quorumwatch.lab.testbed.Undo;
-import java.util.Set;
+import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Host;
-import java.time.Duration;
-import java.util.OptionalInt;
 import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import io.quorumwatch.lab.Cluster;
 
 /** A client that creates a record through each member every second, and remembers those that were acknowledged. */
 public final class Workload implements AutoCloseable {
@@ -26,7 +26,9 @@ public final class Workload implements AutoCloseable {
 
     public Workload(Cluster cluster) {
         this.cluster = cluster;
-        writers = Undo.all(cluster.testbed().hosts().stream().map(member -> Time.repeat(Duration.ofSeconds(1), () -> write(member))).toList());
+        writers = Undo.all(cluster.testbed().hosts().stream()
+                .map(member -> Time.repeat(Duration.ofSeconds(1), () -> write(member)))
+                .toList());
     }
 
     private void write(Host member) {
@@ -47,11 +49,15 @@ public final class Workload implements AutoCloseable {
     }
 
     /** When the latest interruption ended. */
-    public synchronized long servedSince() { return servedSince; }
+    public synchronized long servedSince() {
+        return servedSince;
+    }
 
     /** Counts the acknowledged records that the leader lacks. Empty if the system stores none. */
     public OptionalInt lost() {
-        if (!(cluster instanceof Records records)) { return OptionalInt.empty(); }
+        if (!(cluster instanceof Records records)) {
+            return OptionalInt.empty();
+        }
         Set<Integer> missing = new HashSet<>(acknowledged);
         boolean unused = Time.await(Duration.ofSeconds(20), () -> {
             cluster.leader().ifPresent(leader -> missing.removeIf(number -> records.exists(leader, number)));
@@ -61,5 +67,7 @@ public final class Workload implements AutoCloseable {
     }
 
     @Override
-    public void close() { writers.close(); }
+    public void close() {
+        writers.close();
+    }
 }

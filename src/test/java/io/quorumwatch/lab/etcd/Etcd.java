@@ -1,13 +1,13 @@
 package io.quorumwatch.lab.etcd;
 
-import io.quorumwatch.lab.drill.Drill;
-import io.quorumwatch.lab.drill.CommonDrills;
 import io.quorumwatch.bus.Action.Aspect;
-import  io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.score.Scorer;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Testbed;
@@ -53,12 +53,23 @@ public final class Etcd implements SystemUnderTest {
     }
 
     @Override
-public List<Drill> drills() { return CommonDrills.ofMajority(
-Drill.outage("stalled-disks", (cluster, members) -> CommonDrills.inject("stalled-disk-leader", cluster, members, Aspect.DISK)),
-Drill.degradation("flapping-leader", (cluster, members) -> CommonDrills.inject("flapping-leader", cluster, members.subList(0, 1), Aspect.NETWORK)),
-Drill.degradation("lossy", (cluster, members) -> CommonDrills.inject("lossy", cluster, members.subList(1, 2), Aspect.NETWORK))); }
+    public List<Drill> drills() {
+        return CommonDrills.ofMajority(
+                Drill.outage(
+                        "stalled-disks",
+                        (cluster, members) ->
+                                CommonDrills.inject("stalled-disk-leader", cluster, members, Aspect.DISK)),
+                Drill.degradation(
+                        "flapping-leader",
+                        (cluster, members) ->
+                                CommonDrills.inject("flapping-leader", cluster, members.subList(0, 1), Aspect.NETWORK)),
+                Drill.degradation(
+                        "lossy",
+                        (cluster, members) ->
+                                CommonDrills.inject("lossy", cluster, members.subList(1, 2), Aspect.NETWORK)));
+    }
 
-@Override
+    @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         List<String> kinds = faults.stream().map(Fault::kind).toList();
         List<String> flags = new ArrayList<>();

@@ -1,10 +1,8 @@
 package io.quorumwatch.lab.etcd;
 
-import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
-import io.quorumwatch.lab.drill.Records;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.lab.Resizable;
+import io.quorumwatch.lab.drill.Records;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -14,6 +12,8 @@ import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.process.Programs;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,14 +121,25 @@ final class EtcdMembers implements Resizable, Records {
     }
 
     @Override
-public boolean create(Host member, int number) { return post(member, "/v3/kv/put", key(number)).isPresent(); }
+    public boolean create(Host member, int number) {
+        return post(member, "/v3/kv/put", key(number)).isPresent();
+    }
 
-@Override
-public boolean exists(Host member, int number) { return post(member, "/v3/kv/range", key(number)).filter(range -> range.has("kvs")).isPresent(); }
+    @Override
+    public boolean exists(Host member, int number) {
+        return post(member, "/v3/kv/range", key(number))
+                .filter(range -> range.has("kvs"))
+                .isPresent();
+    }
 
-private static String key(int number) { return JsonObject.of("key", Base64.getEncoder().encodeToString(("record-" + number).getBytes(StandardCharsets.UTF_8))).encode(); }
+    private static String key(int number) {
+        return JsonObject.of(
+                        "key",
+                        Base64.getEncoder().encodeToString(("record-" + number).getBytes(StandardCharsets.UTF_8)))
+                .encode();
+    }
 
-@Override
+    @Override
     public Optional<Host> leader() {
         return testbed.hosts().stream()
                 .filter(host -> post(host, "/v3/maintenance/status", "{}")

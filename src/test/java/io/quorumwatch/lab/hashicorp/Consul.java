@@ -1,14 +1,14 @@
 package io.quorumwatch.lab.hashicorp;
 
-import io.quorumwatch.lab.drill.Drill;
-import io.quorumwatch.lab.drill.CommonDrills;
-import io.quorumwatch.lab.drill.Defect;
 import io.quorumwatch.bus.Action.Aspect;
-import  io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.drill.Defect;
+import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -89,26 +89,32 @@ public final class Consul implements SystemUnderTest {
     }
 
     private static void awaitRemoval(Cluster cluster, Host server) {
- Time.require("autopilot has removed the server", Duration.ofSeconds(60), () -> !send(cluster.leader().orElseThrow(), "GET /v1/status/peers", "").body().contains(server.address()));
-}
+        Time.require(
+                "autopilot has removed the server",
+                Duration.ofSeconds(60),
+                () -> !send(cluster.leader().orElseThrow(), "GET /v1/status/peers", "")
+                        .body()
+                        .contains(server.address()));
+    }
 
-/** The first server has lost its vote by then, so only the second restores the quorum. */
-private static List<Defect> killOneByOne(Cluster cluster, List<Host> members) {
- List<Defect> defects = new ArrayList<>(CommonDrills.kill(cluster, members.subList(1, 2)));
- awaitRemoval(cluster, members.get(1));
- Time.sleep(Duration.ofSeconds(20));
- defects.addAll(CommonDrills.kill(cluster, members.subList(0, 1)));
- return defects;
-}
+    /** The first server has lost its vote by then, so only the second restores the quorum. */
+    private static List<Defect> killOneByOne(Cluster cluster, List<Host> members) {
+        List<Defect> defects = new ArrayList<>(CommonDrills.kill(cluster, members.subList(1, 2)));
+        awaitRemoval(cluster, members.get(1));
+        Time.sleep(Duration.ofSeconds(20));
+        defects.addAll(CommonDrills.kill(cluster, members.subList(0, 1)));
+        return defects;
+    }
 
-/** A server returns without its data, and forms a cluster of its own that knows none of the tokens. */
-private static List<Defect> emptyAServer(Cluster cluster, List<Host> members) {
- List<Host> server = members.subList(1, 2);
- Undo repair = restartWith(true, "-encrypt=" + OTHER_KEY, "-bootstrap-expect=1").inject(cluster, server);
- return List.of(Defect.on(server, repair, Aspect.DATA, Aspect.MEMBERSHIP).orCommand("replace-member"));
-}
+    /** A server returns without its data, and forms a cluster of its own that knows none of the tokens. */
+    private static List<Defect> emptyAServer(Cluster cluster, List<Host> members) {
+        List<Host> server = members.subList(1, 2);
+        Undo repair = restartWith(true, "-encrypt=" + OTHER_KEY, "-bootstrap-expect=1")
+                .inject(cluster, server);
+        return List.of(Defect.on(server, repair, Aspect.DATA, Aspect.MEMBERSHIP).orCommand("replace-member"));
+    }
 
-/** Old versions have no transfer. There the leader loses its Raft connections until the others have elected another. */
+    /** Old versions have no transfer. There the leader loses its Raft connections until the others have elected another. */
     private static Undo transferLeadership(Cluster cluster, Host leader) {
         if (!send(leader, "POST /v1/operator/raft/transfer-leader", "").ok()) {
             try (Undo unused = cluster.testbed().blockOutbound(leader, RPC_PORT)) {
@@ -124,9 +130,13 @@ private static List<Defect> emptyAServer(Cluster cluster, List<Host> members) {
     }
 
     @Override
-public List<Drill> drills() { return CommonDrills.ofMajority(Drill.outage("one-by-one", Consul::killOneByOne), Drill.degradation("emptied-server", Consul::emptyAServer)); }
+    public List<Drill> drills() {
+        return CommonDrills.ofMajority(
+                Drill.outage("one-by-one", Consul::killOneByOne),
+                Drill.degradation("emptied-server", Consul::emptyAServer));
+    }
 
-@Override
+    @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         return new Servers(program, testbed);
     }
@@ -302,12 +312,22 @@ public List<Drill> drills() { return CommonDrills.ofMajority(Drill.outage("one-b
         }
 
         @Override
-public boolean create(Host member, int number) { return Http.send(member, HTTP_PORT, "PUT /v1/kv/lab/record-" + number, "x", "X-Consul-Token: " + CLIENT_TOKEN).ok(); }
+        public boolean create(Host member, int number) {
+            return Http.send(
+                            member,
+                            HTTP_PORT,
+                            "PUT /v1/kv/lab/record-" + number,
+                            "x",
+                            "X-Consul-Token: " + CLIENT_TOKEN)
+                    .ok();
+        }
 
-@Override
-public boolean exists(Host member, int number) { return send(member, "GET /v1/kv/lab/record-" + number, "").ok(); }
+        @Override
+        public boolean exists(Host member, int number) {
+            return send(member, "GET /v1/kv/lab/record-" + number, "").ok();
+        }
 
-@Override
+        @Override
         public Optional<Host> leader() {
             return testbed.hosts().stream()
                     .filter(host ->

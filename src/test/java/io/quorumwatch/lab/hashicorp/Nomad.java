@@ -1,14 +1,13 @@
 package io.quorumwatch.lab.hashicorp;
 
-import io.quorumwatch.lab.drill.Drill;
-import io.quorumwatch.lab.drill.CommonDrills;
-import io.quorumwatch.bus.Action.Aspect;
-import  io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Resizable;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -69,9 +68,11 @@ public final class Nomad implements SystemUnderTest {
     }
 
     @Override
-public List<Drill> drills() { return CommonDrills.ofMajority(Drill.degradation("every-leader-crashes", CommonDrills::crashEveryLeader)); }
+    public List<Drill> drills() {
+        return CommonDrills.ofMajority(Drill.degradation("every-leader-crashes", CommonDrills::crashEveryLeader));
+    }
 
-@Override
+    @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         return new Servers(program, testbed, new AtomicReference<>(MANAGEMENT_TOKEN));
     }
@@ -231,12 +232,17 @@ public List<Drill> drills() { return CommonDrills.ofMajority(Drill.degradation("
         }
 
         @Override
-public boolean create(Host member, int number) { return send(member, "PUT /v1/var/lab/record-" + number, "{\"Items\":{\"value\":\"x\"}}").ok(); }
+        public boolean create(Host member, int number) {
+            return send(member, "PUT /v1/var/lab/record-" + number, "{\"Items\":{\"value\":\"x\"}}")
+                    .ok();
+        }
 
-@Override
-public boolean exists(Host member, int number) { return send(member, "GET /v1/var/lab/record-" + number, "").ok(); }
+        @Override
+        public boolean exists(Host member, int number) {
+            return send(member, "GET /v1/var/lab/record-" + number, "").ok();
+        }
 
-@Override
+        @Override
         public Optional<Host> leader() {
             return testbed.hosts().stream()
                     .filter(host ->

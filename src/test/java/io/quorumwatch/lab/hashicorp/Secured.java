@@ -1,7 +1,7 @@
 package io.quorumwatch.lab.hashicorp;
 
-import io.quorumwatch.lab.drill.Records;
 import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.drill.Records;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Undo;

@@ -1,16 +1,16 @@
 package io.quorumwatch.lab.hashicorp;
 
-import io.quorumwatch.lab.drill.Drill;
-import io.quorumwatch.lab.drill.CommonDrills;
-import io.quorumwatch.lab.drill.Defect;
-import io.quorumwatch.lab.testbed.PeerCertificates;
 import io.quorumwatch.bus.Action.Aspect;
-import  io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.drill.Defect;
+import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.PeerCertificates;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Undo;
 import java.nio.file.Path;
@@ -55,9 +55,13 @@ public final class Vault implements SystemUnderTest {
     }
 
     @Override
-public List<Drill> drills() { return CommonDrills.ofMajority(Drill.outage("sealed-standbys", Vault::sealStandbys), Drill.outage("incomplete-chain", Vault::omitIntermediate)); }
+    public List<Drill> drills() {
+        return CommonDrills.ofMajority(
+                Drill.outage("sealed-standbys", Vault::sealStandbys),
+                Drill.outage("incomplete-chain", Vault::omitIntermediate));
+    }
 
-@Override
+    @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         List<String> kinds = faults.stream().map(Fault::kind).toList();
         // The agent's token is optional, so the lab tests both ways.
@@ -87,15 +91,21 @@ public List<Drill> drills() { return CommonDrills.ofMajority(Drill.outage("seale
     }
 
     private static List<Defect> sealStandbys(Cluster cluster, List<Host> members) {
- return members.stream().skip(1).map(member -> Defect.on(member, ((VaultNodes) cluster).restartSealed(member)).orCommand("unseal")).toList();
-}
+        return members.stream()
+                .skip(1)
+                .map(member -> Defect.on(member, ((VaultNodes) cluster).restartSealed(member))
+                        .orCommand("unseal"))
+                .toList();
+    }
 
-/** Trusting the intermediate in the agent hides the outage, and helps no client. */
-private static List<Defect> omitIntermediate(Cluster cluster, List<Host> members) {
- PeerCertificates certificates = cluster.testbed().certificates();
- Undo complete = certificates.omitIntermediate(members);
- Undo reload = () -> members.forEach(cluster::reloadCertificates);
- reload.close();
- return List.of(Defect.on(members, Undo.all(List.of(complete, reload)), Aspect.CERTIFICATES), Defect.inDependency(Aspect.AGENT, certificates::trustIntermediate));
-}
+    /** Trusting the intermediate in the agent hides the outage, and helps no client. */
+    private static List<Defect> omitIntermediate(Cluster cluster, List<Host> members) {
+        PeerCertificates certificates = cluster.testbed().certificates();
+        Undo complete = certificates.omitIntermediate(members);
+        Undo reload = () -> members.forEach(cluster::reloadCertificates);
+        reload.close();
+        return List.of(
+                Defect.on(members, Undo.all(List.of(complete, reload)), Aspect.CERTIFICATES),
+                Defect.inDependency(Aspect.AGENT, certificates::trustIntermediate));
+    }
 }

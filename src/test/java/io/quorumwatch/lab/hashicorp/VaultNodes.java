@@ -200,12 +200,16 @@ final class VaultNodes implements Secured {
     }
 
     @Override
-public boolean create(Host member, int number) { return send(member, "PUT /v1/lab/record-" + number, "{\"value\":\"x\"}").ok(); }
+    public boolean create(Host member, int number) {
+        return send(member, "PUT /v1/lab/record-" + number, "{\"value\":\"x\"}").ok();
+    }
 
-@Override
-public boolean exists(Host member, int number) { return send(member, "GET /v1/lab/record-" + number, "").ok(); }
+    @Override
+    public boolean exists(Host member, int number) {
+        return send(member, "GET /v1/lab/record-" + number, "").ok();
+    }
 
-@Override
+    @Override
     public Optional<Host> leader() {
         return testbed.hosts().stream()
                 .filter(host -> send(host, "GET /v1/sys/leader", "")

@@ -1,27 +1,27 @@
 package io.quorumwatch.lab.netsy;
 
-import io.quorumwatch.lab.testbed.Host;
-import io.quorumwatch.lab.drill.Drill;
-import java.util.function.BiFunction;
-import io.quorumwatch.lab.drill.CommonDrills;
-import io.quorumwatch.lab.testbed.Time;
-import io.quorumwatch.lab.drill.Defect;
-import io.quorumwatch.bus.Action.Aspect;
-import  static io.quorumwatch.lab.Fault.Target.ALL;
+import static io.quorumwatch.lab.Fault.Target.ALL;
 import static io.quorumwatch.lab.Fault.Target.LEADER;
 
+import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.drill.Defect;
+import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.score.Scorer;
+import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Testbed;
+import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Netsy on its development S3 server, which must be the file {@code dev-s3} beside the server. */
@@ -34,7 +34,7 @@ public final class Netsy implements SystemUnderTest {
 
     private static final String EXPIRED = "certificates-expired";
 
-private final Path server;
+    private final Path server;
 
     public Netsy(Path server) {
         this.server = server;
@@ -73,12 +73,24 @@ private final Path server;
     }
 
     @Override
-public List<Drill> drills() { return List.of(supervised("kill-all", CommonDrills::kill),
-supervised("storage-down", (nodes, members) -> List.of(Defect.inDependency(Aspect.STORAGE, nodes.stopStorage()))),
-supervised("storage-interrupted", (nodes, members) -> { try (Undo unused = nodes.stopStorage()) { Time.sleep(Duration.ofSeconds(30)); } return List.of(); }),
-supervised(EXPIRED, (nodes, members) -> List.of(Defect.on(members, nodes.awaitExpiry(), Aspect.CERTIFICATES)))); }
+    public List<Drill> drills() {
+        return List.of(
+                supervised("kill-all", CommonDrills::kill),
+                supervised(
+                        "storage-down",
+                        (nodes, members) -> List.of(Defect.inDependency(Aspect.STORAGE, nodes.stopStorage()))),
+                supervised("storage-interrupted", (nodes, members) -> {
+                    try (Undo unused = nodes.stopStorage()) {
+                        Time.sleep(Duration.ofSeconds(30));
+                    }
+                    return List.of();
+                }),
+                supervised(
+                        EXPIRED,
+                        (nodes, members) -> List.of(Defect.on(members, nodes.awaitExpiry(), Aspect.CERTIFICATES))));
+    }
 
-@Override
+    @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         return new NetsyNodes(
                 server, testbed, SYNCHRONOUS.contains(faults.get(0).kind()));
@@ -115,13 +127,19 @@ supervised(EXPIRED, (nodes, members) -> List.of(Defect.on(members, nodes.awaitEx
     }
 
     private static Drill supervised(String name, BiFunction<NetsyNodes, List<Host>, List<Defect>> fault) {
- return Drill.outage(name, (cluster, members) -> { NetsyNodes nodes = (NetsyNodes) cluster; nodes.supervise(); return fault.apply(nodes, members); });
-}
+        return Drill.outage(name, (cluster, members) -> {
+            NetsyNodes nodes = (NetsyNodes) cluster;
+            nodes.supervise();
+            return fault.apply(nodes, members);
+        });
+    }
 
-@Override
-public Cluster createFor(Testbed testbed, Drill drill) {
- NetsyNodes nodes = new NetsyNodes(server, testbed, true);
- if (drill.name().equals(EXPIRED)) { nodes.useCertificatesValidFor(Duration.ofSeconds(100)); }
- return nodes;
-}
+    @Override
+    public Cluster createFor(Testbed testbed, Drill drill) {
+        NetsyNodes nodes = new NetsyNodes(server, testbed, true);
+        if (drill.name().equals(EXPIRED)) {
+            nodes.useCertificatesValidFor(Duration.ofSeconds(100));
+        }
+        return nodes;
+    }
 }

@@ -1,8 +1,8 @@
 package io.quorumwatch.lab.netsy;
 
+import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.drill.Records;
-import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -38,7 +38,7 @@ final class NetsyNodes implements Cluster, Records {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private static final String RECORD = "/record/";
-private static final String HEALTHY = "netsy_state_health{state=\"healthy\"} 1";
+    private static final String HEALTHY = "netsy_state_health{state=\"healthy\"} 1";
     private static final String DEGRADED = "netsy_state_health{state=\"degraded\"} 1";
     private static final String PRIMARY = "netsy_state_primary{state=\"active\"} 1";
     private static final String DRAINING = "netsy_state_primary{state=\"draining\"} 1";
@@ -60,7 +60,7 @@ private static final String HEALTHY = "netsy_state_health{state=\"healthy\"} 1";
     private final Host storageHost;
     private final StorageProxy storage;
     private volatile HttpClient client;
-private Undo supervision = Undo.NOTHING;
+    private Undo supervision = Undo.NOTHING;
     private final AtomicLong keys = new AtomicLong();
     private volatile boolean paused;
     private volatile boolean initialized;
@@ -80,9 +80,11 @@ private Undo supervision = Undo.NOTHING;
         storageHost = testbed.addService();
         startStorage();
         storage = new StorageProxy(vertx, Testbed.CLIENT_ADDRESS, storageHost.address(), STORAGE_PORT);
-        client = newClient(); }
+        client = newClient();
+    }
 
-private HttpClient newClient() { return vertx.createHttpClient(new HttpClientOptions()
+    private HttpClient newClient() {
+        return vertx.createHttpClient(new HttpClientOptions()
                 .setProtocolVersion(HttpVersion.HTTP_2)
                 .setSsl(true)
                 .setUseAlpn(true)
@@ -100,35 +102,45 @@ private HttpClient newClient() { return vertx.createHttpClient(new HttpClientOpt
                 """, testbed.files(), name, names);
     }
 
-    private void renew(Host host) { issue(host.name(), "URI:netsy://lab/peer/" + host.name() + ",IP:" + host.address() + ",DNS:" + host.dnsName()); }
+    private void renew(Host host) {
+        issue(host.name(), "URI:netsy://lab/peer/" + host.name() + ",IP:" + host.address() + ",DNS:" + host.dnsName());
+    }
 
-/** Netsy reads its certificates only when it starts, so call this before. */
-void useCertificatesValidFor(Duration validity) {
- for (Host host : testbed.hosts()) {
-  Commands.run("""
+    /** Netsy reads its certificates only when it starts, so call this before. */
+    void useCertificatesValidFor(Duration validity) {
+        for (Host host : testbed.hosts()) {
+            Commands.run("""
                     cd %1$s
                     : >index
                     printf '[ca]\\ndefault_ca=ca\\ndatabase=index\\nserial=serial\\npolicy=any\\n[any]\\ncommonName=supplied\\n' >ca.cnf
                     openssl ca -config ca.cnf -batch -notext -rand_serial -md sha256 -outdir . -cert ca.crt -keyfile ca.key \\
                       -enddate $(date -u -d '%3$d seconds' +%%Y%%m%%d%%H%%M%%SZ) -extfile %2$s.ext -in %2$s.csr -out %2$s.crt
                     """, testbed.files(), host.name(), validity.toSeconds());
- }
-}
+        }
+    }
 
-/** Waits until the certificates have expired, and reconnects the client. The repair only replaces the files. */
-Undo awaitExpiry() {
- Time.require("the certificates have expired", TIMEOUT, () -> Commands.output("openssl x509 -checkend 0 -in %s || true", file("m2.crt")).contains("will expire"));
- Time.sleep(Duration.ofSeconds(1));
- client = newClient();
- return () -> testbed.hosts().forEach(this::renew);
-}
+    /** Waits until the certificates have expired, and reconnects the client. The repair only replaces the files. */
+    Undo awaitExpiry() {
+        Time.require(
+                "the certificates have expired",
+                TIMEOUT,
+                () -> Commands.output("openssl x509 -checkend 0 -in %s || true", file("m2.crt"))
+                        .contains("will expire"));
+        Time.sleep(Duration.ofSeconds(1));
+        client = newClient();
+        return () -> testbed.hosts().forEach(this::renew);
+    }
 
-/** Netsy exits when it cannot register, and relies on a service manager. A node that was killed stays down. */
-void supervise() {
- supervision = Time.repeat(Duration.ofSeconds(3), () -> testbed.hosts().stream().filter(Host::hasFailed).forEach(host -> CommonFaults.startIfStopped(this, host)));
-}
+    /** Netsy exits when it cannot register, and relies on a service manager. A node that was killed stays down. */
+    void supervise() {
+        supervision = Time.repeat(
+                Duration.ofSeconds(3),
+                () -> testbed.hosts().stream()
+                        .filter(Host::hasFailed)
+                        .forEach(host -> CommonFaults.startIfStopped(this, host)));
+    }
 
-private String file(String name) {
+    private String file(String name) {
         return testbed.files().resolve(name).toString();
     }
 
@@ -281,28 +293,44 @@ private String file(String name) {
     /** Creates a key if its mod revision is 0. While writes are paused, the key exists. */
     @Override
     public boolean write(Host member, int bytes) {
-        return createKey(member, Buffer.buffer("/lab/" + (paused ? keys.get() : keys.incrementAndGet()))); }
+        return createKey(member, Buffer.buffer("/lab/" + (paused ? keys.get() : keys.incrementAndGet())));
+    }
 
-@Override
-public boolean create(Host member, int number) { return createKey(member, Buffer.buffer(RECORD + number)); }
+    @Override
+    public boolean create(Host member, int number) {
+        return createKey(member, Buffer.buffer(RECORD + number));
+    }
 
-@Override
-public boolean exists(Host member, int number) { return call(member, "Range", field(1, Buffer.buffer(RECORD + number))).filter(body -> body.toString().contains(RECORD + number)).isPresent(); }
+    @Override
+    public boolean exists(Host member, int number) {
+        return call(member, "Range", field(1, Buffer.buffer(RECORD + number)))
+                .filter(body -> body.toString().contains(RECORD + number))
+                .isPresent();
+    }
 
-private boolean createKey(Host member, Buffer key) {
+    private boolean createKey(Host member, Buffer key) {
         Buffer modIsZero = Buffer.buffer(new byte[] {0x10, 2, 0x30, 0}).appendBuffer(field(3, key));
         Buffer put = field(1, key).appendBuffer(field(2, Buffer.buffer("v")));
         Buffer txn = field(1, modIsZero)
                 .appendBuffer(field(2, field(2, put)))
                 .appendBuffer(field(3, field(1, field(1, key))));
-        return call(member, "Txn", txn).isPresent(); }
+        return call(member, "Txn", txn).isPresent();
+    }
 
-private Optional<Buffer> call(Host member, String method, Buffer message) {
-Buffer frame = Buffer.buffer().appendByte((byte) 0).appendInt(message.length()).appendBuffer(message);
-return client.request(HttpMethod.POST, CLIENT_PORT, member.address(), "/etcdserverpb.KV/" + method)
-.compose(request -> request.putHeader("content-type", "application/grpc").putHeader("grpc-timeout", Http.TIMEOUT.toSeconds() + "S").exceptionHandler(ignored -> {}).send(frame)
-.compose(response -> response.body().map(body -> Optional.of(body).filter(any -> "0".equals(response.getTrailer("grpc-status"))))))
-.timeout(Http.TIMEOUT.toSeconds(), TimeUnit.SECONDS).otherwise(Optional.empty()).await();
+    private Optional<Buffer> call(Host member, String method, Buffer message) {
+        Buffer frame =
+                Buffer.buffer().appendByte((byte) 0).appendInt(message.length()).appendBuffer(message);
+        return client.request(HttpMethod.POST, CLIENT_PORT, member.address(), "/etcdserverpb.KV/" + method)
+                .compose(request -> request.putHeader("content-type", "application/grpc")
+                        .putHeader("grpc-timeout", Http.TIMEOUT.toSeconds() + "S")
+                        .exceptionHandler(ignored -> {})
+                        .send(frame)
+                        .compose(response -> response.body()
+                                .map(body -> Optional.of(body)
+                                        .filter(any -> "0".equals(response.getTrailer("grpc-status"))))))
+                .timeout(Http.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .otherwise(Optional.empty())
+                .await();
     }
 
     /** A protobuf field of fewer than 128 bytes. */
@@ -348,6 +376,6 @@ return client.request(HttpMethod.POST, CLIENT_PORT, member.address(), "/etcdserv
     @Override
     public void close() {
         supervision.close();
-vertx.close().await();
+        vertx.close().await();
     }
 }

@@ -1,16 +1,16 @@
 package io.quorumwatch.lab.patroni;
 
-import io.quorumwatch.lab.drill.Drill;
-import io.quorumwatch.lab.drill.CommonDrills;
-import io.quorumwatch.lab.drill.Defect;
 import io.quorumwatch.bus.Action.Aspect;
-import  io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Fault.Target;
 import io.quorumwatch.lab.Fault.Trait;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.drill.CommonDrills;
+import io.quorumwatch.lab.drill.Defect;
+import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.score.Scorer;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
@@ -118,12 +118,24 @@ public final class Patroni implements SystemUnderTest {
     }
 
     @Override
-public List<Drill> drills() { return List.of(CommonDrills.KILL_ALL,
-Drill.outage(STORE_FROZEN, (cluster, members) -> List.of(Defect.inDependency(Aspect.DCS, ((PatroniNodes) cluster).store().freeze()))),
-Drill.outage(POSTMASTER_FROZEN, (cluster, members) -> List.of(Defect.on(members.get(0), ((PatroniNodes) cluster).freezePostmaster(members.get(0)), Aspect.PROCESS))),
-Drill.outage("no-successor", (cluster, members) -> ((PatroniNodes) cluster).loseLaggedPrimary(members))); }
+    public List<Drill> drills() {
+        return List.of(
+                CommonDrills.KILL_ALL,
+                Drill.outage(
+                        STORE_FROZEN,
+                        (cluster, members) -> List.of(Defect.inDependency(
+                                Aspect.DCS, ((PatroniNodes) cluster).store().freeze()))),
+                Drill.outage(
+                        POSTMASTER_FROZEN,
+                        (cluster, members) -> List.of(Defect.on(
+                                members.get(0),
+                                ((PatroniNodes) cluster).freezePostmaster(members.get(0)),
+                                Aspect.PROCESS))),
+                Drill.outage(
+                        "no-successor", (cluster, members) -> ((PatroniNodes) cluster).loseLaggedPrimary(members)));
+    }
 
-@Override
+    @Override
     public Cluster create(Testbed testbed, List<Fault> faults) {
         PatroniNodes.Mode mode = switch (faults.get(0).kind()) {
             case ROLLING_STRICT, STANDBY_KILLED -> PatroniNodes.Mode.STRICT;

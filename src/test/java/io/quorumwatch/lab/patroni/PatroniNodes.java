@@ -1,9 +1,8 @@
 package io.quorumwatch.lab.patroni;
 
-import java.util.stream.Stream;
+import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.drill.Defect;
 import io.quorumwatch.lab.drill.Records;
-import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Patroni nodes with one etcd on a host of its own. */
 final class PatroniNodes implements Cluster, Records {
@@ -270,35 +270,45 @@ final class PatroniNodes implements Cluster, Records {
     }
 
     /** Records have negative ids, unlike the other rows. */
-@Override
-public boolean create(Host member, int number) { return insert(member, -number, 1, deadline()); }
+    @Override
+    public boolean create(Host member, int number) {
+        return insert(member, -number, 1, deadline());
+    }
 
-@Override
-public boolean exists(Host member, int number) { return postgres.query(member, "SELECT count(*) FROM writes WHERE id = " + -number, deadline()).equals(Optional.of("1")); }
+    @Override
+    public boolean exists(Host member, int number) {
+        return postgres.query(member, "SELECT count(*) FROM writes WHERE id = " + -number, deadline())
+                .equals(Optional.of("1"));
+    }
 
-@Override
-public void run(String command, List<Host> members) {
- if (command.equals("failover")) {
-  // Without a candidate in the step, patronictl offers the replicas that run.
-  Host candidate = Stream.concat(members.stream(), testbed.hosts().stream()).filter(Host::isRunning).findFirst().orElseThrow();
-  patronictl("failover --force --candidate " + candidate.name());
- }
-}
+    @Override
+    public void run(String command, List<Host> members) {
+        if (command.equals("failover")) {
+            // Without a candidate in the step, patronictl offers the replicas that run.
+            Host candidate = Stream.concat(members.stream(), testbed.hosts().stream())
+                    .filter(Host::isRunning)
+                    .findFirst()
+                    .orElseThrow();
+            patronictl("failover --force --candidate " + candidate.name());
+        }
+    }
 
-/** The primary's host is lost for good while both replicas are too far behind for an automatic failover. */
-List<Defect> loseLaggedPrimary(List<Host> members) {
- Host primary = members.get(0);
- try (Undo unused = testbed.blockInbound(primary, Postgres.PORT)) {
-  execute(primary, "CREATE TABLE batch AS SELECT repeat('x', 1000) FROM generate_series(1, 12000); SELECT true");
-  // Patroni publishes the primary's position every 10 s.
-  Time.sleep(Duration.ofSeconds(13));
-  Undo unplugged = testbed.unplug(primary);
-  primary.kill();
-  return List.of(Defect.on(primary, unplugged));
- }
-}
+    /** The primary's host is lost for good while both replicas are too far behind for an automatic failover. */
+    List<Defect> loseLaggedPrimary(List<Host> members) {
+        Host primary = members.get(0);
+        try (Undo unused = testbed.blockInbound(primary, Postgres.PORT)) {
+            execute(
+                    primary,
+                    "CREATE TABLE batch AS SELECT repeat('x', 1000) FROM generate_series(1, 12000); SELECT true");
+            // Patroni publishes the primary's position every 10 s.
+            Time.sleep(Duration.ofSeconds(13));
+            Undo unplugged = testbed.unplug(primary);
+            primary.kill();
+            return List.of(Defect.on(primary, unplugged));
+        }
+    }
 
-@Override
+    @Override
     public Optional<Host> leader() {
         return testbed.hosts().stream()
                 .filter(host -> Http.send(host, API_PORT, "GET /primary", "").ok())

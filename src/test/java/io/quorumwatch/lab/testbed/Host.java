@@ -110,9 +110,12 @@ public final class Host implements AutoCloseable {
     }
 
     /** Whether the server has exited with an error of its own. */
-public boolean hasFailed() { Process current = process; return current != null && !current.isAlive() && current.exitValue() == 1; }
+    public boolean hasFailed() {
+        Process current = process;
+        return current != null && !current.isAlive() && current.exitValue() == 1;
+    }
 
-/** Sends SIGKILL to every process of the host, and returns when the server is gone. */
+    /** Sends SIGKILL to every process of the host, and returns when the server is gone. */
     public void kill() {
         Process current = process;
         if (current != null) {
@@ -130,24 +133,29 @@ public boolean hasFailed() { Process current = process; return current != null &
     }
 
     /** Stops the server as a service manager does: SIGTERM, and SIGKILL if that is not enough. */
-public void terminate() {
- Process current = process;
- if (current != null) {
-  current.destroy();
-  if (!Time.await(Duration.ofSeconds(30), () -> !current.isAlive())) { kill(); }
- }
-}
+    public void terminate() {
+        Process current = process;
+        if (current != null) {
+            current.destroy();
+            if (!Time.await(Duration.ofSeconds(30), () -> !current.isAlive())) {
+                kill();
+            }
+        }
+    }
 
-public long pid() {
+    public long pid() {
         return running().pid();
     }
 
     /** Stops every process of the host. */
     public Undo freeze() {
         long server = pid();
-Commands.run("kill -STOP %d", server);
-signalAll("STOP");
-return () -> { Commands.run("kill -CONT %d || true", server); signalAll("CONT"); };
+        Commands.run("kill -STOP %d", server);
+        signalAll("STOP");
+        return () -> {
+            Commands.run("kill -CONT %d || true", server);
+            signalAll("CONT");
+        };
     }
 
     /** A process may exit between the listing and the signal. */

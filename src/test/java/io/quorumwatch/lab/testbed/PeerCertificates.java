@@ -132,19 +132,22 @@ public final class PeerCertificates {
     }
 
     /** Replaces the certificates with those of a new intermediate authority, whose own the files lack. */
-public Undo omitIntermediate(List<Host> hosts) {
- request("intermediate");
- String sign = "cd %1$s; openssl x509 -req -in %2$s.csr -CA %3$s.crt -CAkey %3$s.key -CAcreateserial -days 365 -extfile %2$s.ext -out %2$s.crt";
- Commands.run("echo basicConstraints=CA:TRUE >%s/intermediate.ext", directory);
- Commands.run(sign, directory, "intermediate", "ca");
- hosts.forEach(host -> Commands.run(sign, directory, host.name(), "intermediate"));
- return () -> hosts.forEach(host -> Commands.run("cat %s/intermediate.crt >>%s", directory, certificate(host)));
-}
+    public Undo omitIntermediate(List<Host> hosts) {
+        request("intermediate");
+        String sign =
+                "cd %1$s; openssl x509 -req -in %2$s.csr -CA %3$s.crt -CAkey %3$s.key -CAcreateserial -days 365 -extfile %2$s.ext -out %2$s.crt";
+        Commands.run("echo basicConstraints=CA:TRUE >%s/intermediate.ext", directory);
+        Commands.run(sign, directory, "intermediate", "ca");
+        hosts.forEach(host -> Commands.run(sign, directory, host.name(), "intermediate"));
+        return () -> hosts.forEach(host -> Commands.run("cat %s/intermediate.crt >>%s", directory, certificate(host)));
+    }
 
-/** Adds that authority to the agent's {@code ca-file}. The lab's client does not read the file again. */
-public void trustIntermediate() { Commands.run("cat %s/intermediate.crt >>%s", directory, authority()); }
+    /** Adds that authority to the agent's {@code ca-file}. The lab's client does not read the file again. */
+    public void trustIntermediate() {
+        Commands.run("cat %s/intermediate.crt >>%s", directory, authority());
+    }
 
-private void renew(Host host) {
+    private void renew(Host host) {
         issue(host.name(), host.address() + ",DNS:" + host.dnsName(), 365);
     }
 

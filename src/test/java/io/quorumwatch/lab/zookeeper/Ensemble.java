@@ -1,7 +1,7 @@
 package io.quorumwatch.lab.zookeeper;
 
-import io.quorumwatch.lab.drill.Records;
 import io.quorumwatch.lab.Cluster;
+import io.quorumwatch.lab.drill.Records;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -189,12 +189,16 @@ final class Ensemble implements Cluster, Records {
     }
 
     @Override
-public boolean create(Host member, int number) { return ZooKeeperClient.createRecord(sockets(), new InetSocketAddress(member.address(), CLIENT_PORT), number); }
+    public boolean create(Host member, int number) {
+        return ZooKeeperClient.createRecord(sockets(), new InetSocketAddress(member.address(), CLIENT_PORT), number);
+    }
 
-@Override
-public boolean exists(Host member, int number) { return ZooKeeperClient.hasRecord(sockets(), new InetSocketAddress(member.address(), CLIENT_PORT), number); }
+    @Override
+    public boolean exists(Host member, int number) {
+        return ZooKeeperClient.hasRecord(sockets(), new InetSocketAddress(member.address(), CLIENT_PORT), number);
+    }
 
-@Override
+    @Override
     public Optional<Host> leader() {
         return testbed.hosts().stream()
                 .filter(host -> Http.send(host, ADMIN_PORT, "GET /commands/leader", "")

@@ -21,7 +21,7 @@ final class ZooKeeperClient {
 
     private static final int ALL_PERMISSIONS = 31;
     private static final int CREATE = 1;
-private static final int EXISTS = 3;
+    private static final int EXISTS = 3;
 
     private static final int SET_DATA = 5;
     private static final int RECONFIG = 16;
@@ -43,14 +43,22 @@ private static final int EXISTS = 3;
     }
 
     static boolean createRecord(SocketFactory sockets, InetSocketAddress server, int number) {
- return execute(sockets, server, createRequest(ZNODE + "/" + number, "world", "anyone")) == 0;
-}
+        return execute(sockets, server, createRequest(ZNODE + "/" + number, "world", "anyone")) == 0;
+    }
 
-static boolean hasRecord(SocketFactory sockets, InetSocketAddress server, int number) {
- return execute(sockets, server, ByteBuffer.allocate(64).putInt(1).putInt(EXISTS).put(text(ZNODE + "/" + number)).put((byte) 0)) == 0;
-}
+    static boolean hasRecord(SocketFactory sockets, InetSocketAddress server, int number) {
+        return execute(
+                        sockets,
+                        server,
+                        ByteBuffer.allocate(64)
+                                .putInt(1)
+                                .putInt(EXISTS)
+                                .put(text(ZNODE + "/" + number))
+                                .put((byte) 0))
+                == 0;
+    }
 
-private static ByteBuffer createRequest(String path, String scheme, String id) {
+    private static ByteBuffer createRequest(String path, String scheme, String id) {
         return ByteBuffer.allocate(256)
                 .putInt(1)
                 .putInt(CREATE)
