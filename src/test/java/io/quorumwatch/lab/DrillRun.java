@@ -66,6 +66,7 @@ final class DrillRun {
     private final Consumer<String> log;
     private final List<String> steps = new ArrayList<>();
     private final Set<List<Action>> tried = new HashSet<>();
+    private final Set<String> read = new HashSet<>();
 
     DrillRun(Drill drill, Cluster cluster, LiveAgent.Watch agent, Workload workload, Consumer<String> log) {
         this.drill = drill;
@@ -130,7 +131,8 @@ final class DrillRun {
                 .findFirst()
                 .orElseThrow()
                 .firstStep();
-        List<Action> actions = tried.contains(step.actions()) ? step.then() : step.actions();
+        boolean known = !read.add(step.text()) || tried.contains(step.actions());
+        List<Action> actions = known ? step.then() : step.actions();
         if (!actions.isEmpty() && tried.add(actions)) {
             log.accept(message.getString("text"));
             steps.add(json.getString("cause"));
