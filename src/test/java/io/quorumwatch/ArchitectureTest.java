@@ -101,6 +101,7 @@ class ArchitectureTest {
                 "client",
                 "config",
                 "health",
+                "incident.activity",
                 "incident.journal",
                 "incident.summary",
                 "state",

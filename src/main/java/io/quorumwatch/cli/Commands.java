@@ -30,6 +30,7 @@ final class Commands {
         commands.put("inspect", () -> new InspectCommand(console));
         commands.put("status", () -> new StatusCommand(console, Commands::vocabulary));
         commands.put("explain", () -> new ExplainCommand(console));
+        commands.put("acknowledge", () -> new AcknowledgeCommand(console));
         commands.put("safe-to-restart", () -> new SafeToRestartCommand(console));
         commands.put("maintenance", () -> new MaintenanceCommand(console));
         commands.put("notify", () -> new NotifyCommand(console));

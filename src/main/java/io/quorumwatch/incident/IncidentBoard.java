@@ -3,6 +3,7 @@ package io.quorumwatch.incident;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.health.blindspot.BlindSpot;
+import io.quorumwatch.incident.activity.IncidentActivity;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -36,6 +37,7 @@ public final class IncidentBoard {
 
     private final Deque<Incident> recent = new ArrayDeque<>();
     private final SortedMap<String, List<BlindSpot>> blindSpots = new TreeMap<>();
+    private final IncidentActivity activity = new IncidentActivity();
     private @Nullable Picture picture;
     private boolean local = true;
 
@@ -61,6 +63,11 @@ public final class IncidentBoard {
                     .findFirst()
                     .orElse(null);
         }
+    }
+
+    /** The acknowledgements and timelines of these incidents. */
+    public IncidentActivity activity() {
+        return activity;
     }
 
     /** Returns the current snapshot. */
@@ -107,6 +114,7 @@ public final class IncidentBoard {
 
     /** Stores the latest state of an open or resolved incident. */
     public synchronized void show(Incident incident) {
+        activity.update(incident);
         Optional.ofNullable(clusterOf.remove(incident.id())).ifPresent(open::remove);
         Optional.ofNullable(open.remove(incident.watched())).ifPresent(replaced -> clusterOf.remove(replaced.id()));
         if (incident.resolved()) {

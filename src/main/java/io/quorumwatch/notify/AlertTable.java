@@ -223,8 +223,8 @@ final class AlertTable {
                         each.alert.resolved() && each.alert.content().at().isBefore(sent.at()));
     }
 
-    /** Gives the alert a new revision if it has news that is due, or if its page is due to be repeated. */
-    void reviseIfDue(Delivery delivery, Instant now) {
+    /** Gives the alert a new revision if it has news that is due. */
+    void reviseIfDue(Delivery delivery) {
         Alert alert = delivery.alert;
         List<String> due = delivery.dueNews(nanos.getAsLong());
         if (!due.isEmpty()) {
@@ -232,11 +232,14 @@ final class AlertTable {
             Instant changedAt =
                     delivery.isUnannounced() ? alert.firedAt() : alert.content().at();
             replace(delivery, alert.withNews(alert.news().forgetting(due)).revised(changedAt));
-            return;
         }
+    }
+
+    /** Gives the alert a new revision if its page is due to be repeated. */
+    void remindIfDue(Delivery delivery, Instant now) {
         Instant reminder = reminderAt(delivery, now);
         if (reminder != null) {
-            replace(delivery, alert.revised(reminder));
+            replace(delivery, delivery.alert.revised(reminder));
             delivery.reminds = true;
         }
     }
@@ -274,9 +277,7 @@ final class AlertTable {
         }
         boolean reopened = delivery.alert.resolved() && !next.resolved();
         replace(delivery, reopened ? next.revised(next.content().at()) : next);
-        if (!delivery.dueNews(nanos.getAsLong()).isEmpty()) {
-            reviseIfDue(delivery, next.content().at());
-        }
+        reviseIfDue(delivery);
     }
 
     private void replace(Delivery delivery, Alert next) {

@@ -42,6 +42,9 @@ final class Delivery {
     /** Whether the pending revision only repeats an open page. */
     boolean reminds;
 
+    /** Why its latest message was rendered. */
+    Integration.Occasion occasion = Integration.Occasion.FIRST;
+
     /** The content of the receiver's latest message; null unless this agent sent it and has tried no other since. */
     @Nullable
     Incident sentContent;

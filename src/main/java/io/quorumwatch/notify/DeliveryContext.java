@@ -1,5 +1,8 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.incident.activity.IncidentActivity;
+import io.quorumwatch.incident.activity.IncidentEvent;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.time.AgentClock;
 import java.util.HashMap;
@@ -19,6 +22,9 @@ final class DeliveryContext {
     /** By fingerprint. A replaced routing key is still needed to resolve the alerts that it opened. */
     private final Map<String, Destination> destinations = new HashMap<>();
 
+    private IncidentActivity activity = new IncidentActivity();
+    private Map<Receiver, String> names = Map.of();
+
     DeliveryContext(
             DeliveryGate gate, DeliveryStore store, Function<Alert, ClusterContext> contexts, AgentClock clock) {
         this.gate = gate;
@@ -26,6 +32,35 @@ final class DeliveryContext {
         this.contexts = contexts;
         this.clock = clock;
         startNanos = clock.nanos();
+    }
+
+    void useActivity(IncidentActivity shared) {
+        activity = shared;
+    }
+
+    void useNames(Map<Receiver, String> current) {
+        names = current;
+    }
+
+    boolean isAcknowledged(Alert alert) {
+        return activity.isAcknowledged(alert.cluster());
+    }
+
+    /** Adds an accepted message to its incident's timeline. A receiver that gets every change appears once for each status. */
+    void notified(Receiver receiver, Alert alert, Integration.Occasion occasion) {
+        String recipient = receiver.integration().displayName();
+        String name = receiver.kind().key() + " "
+                + (recipient.isEmpty() ? names.getOrDefault(receiver, receiver.server()) : recipient);
+        boolean everyChange = receiver.newsRule().everyChange();
+        String status = (everyChange ? Integration.Occasion.FIRST : occasion).title(alert);
+        String incident = alert.content().id();
+        boolean known = everyChange
+                && activity.eventsOf(incident).stream()
+                        .anyMatch(event ->
+                                event.subject().equals(name) && event.detail().equals(status));
+        if (!known && !alert.cluster().equals(ClusterConfig.AGENT)) {
+            activity.add(new IncidentEvent(incident, clock.wall(), IncidentEvent.NOTIFIED, name, status));
+        }
     }
 
     DeliveryGate gate() {

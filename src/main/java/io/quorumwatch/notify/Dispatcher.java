@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.notify.OpenIncidents.Change;
 import io.quorumwatch.time.AgentClock;
@@ -85,6 +86,11 @@ final class Dispatcher {
         agent = new AgentIncident(agentName);
         shared = new DeliveryContext(gate, store, alert -> context(alert.alias(), alert.cluster()), clock);
         receivers = new Receivers(agentName, transport, shared, timers, listener);
+    }
+
+    /** Call before {@link #configure}. */
+    void useActivity(IncidentActivity activity) {
+        shared.useActivity(activity);
     }
 
     /** Notifies these receivers from now on. A new one gets all open alerts. */

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.LoopMonitor;
@@ -56,6 +57,7 @@ public final class Notifier extends VerticleBase {
     private final AgentClock clock;
 
     private DeliveryGate gate = DeliveryGate.OPEN;
+    private IncidentActivity activity = new IncidentActivity();
     private Supplier<@Nullable String> baseUrl = () -> null;
     private @Nullable DeliveryLog log;
     private @Nullable ReceiverClient client;
@@ -73,6 +75,11 @@ public final class Notifier extends VerticleBase {
     /** Coordinates delivery with other agents. Call before deployment. */
     public void useGate(DeliveryGate fleetGate) {
         gate = fleetGate;
+    }
+
+    /** Reads acknowledgements from there, and adds the deliveries. Call before deployment. */
+    public void useActivity(IncidentActivity shared) {
+        activity = shared;
     }
 
     /** Sets the source of the agent's external URL, for links. Call before deployment. */
@@ -100,6 +107,7 @@ public final class Notifier extends VerticleBase {
                 timers,
                 clock);
         dispatcher = started;
+        started.useActivity(activity);
         started.configure(config.notification());
         loop = new PollLoop(timers, clock, Dispatcher.INTERVAL, started::tick);
         loop.start(Duration.ZERO, LoopMonitor.PERIOD);

@@ -55,6 +55,7 @@ final class Outbox {
             this::isThisAgentsTurn,
             this::resolvesSomething);
 
+    private final Receiver receiver;
     private final Integration integration;
     private final Receipts receipts;
     private final AlertTable table;
@@ -72,6 +73,7 @@ final class Outbox {
     Outbox(Receiver receiver, DeliveryContext shared) {
 
         this.shared = shared;
+        this.receiver = receiver;
         integration = receiver.integration();
         receipts = new Receipts(receiver, shared.gate());
         table = new AlertTable(receiver, receipts, shared.store(), shared::nanos);
@@ -86,7 +88,12 @@ final class Outbox {
     Notification next() {
         Instant now = shared.clock().wall();
         List<Delivery> all = table.all();
-        all.forEach(each -> table.reviseIfDue(each, now));
+        for (Delivery each : all) {
+            table.reviseIfDue(each);
+            if (receiver.config().repeatEvery() != null && !shared.isAcknowledged(each.alert)) {
+                table.remindIfDue(each, now);
+            }
+        }
         Stream<Delivery> byUrgency =
                 all.stream().filter(this::hasSomethingToSend).sorted(MOST_URGENT_FIRST);
         if (integration.expiresAlerts()) {
@@ -231,6 +238,7 @@ final class Outbox {
             each.untried = false;
 
             Occasion occasion = !opened ? Occasion.FIRST : each.reminds ? Occasion.REMINDER : Occasion.UPDATE;
+            each.occasion = occasion;
             boolean continues = occasion == Occasion.UPDATE && integration.isReadByPeople();
             ClusterContext context = shared.context(alert).updating(continues ? each.sentContent : null);
             each.sentContent = null;
@@ -278,6 +286,10 @@ final class Outbox {
         List<Delivery> cluster = table.of(sent.alias());
         if (first && !delivery.retired && !(sent.resolved() && isReplaced(delivery, cluster))) {
             receipts.add(sent, sentHere);
+            // An alert that gives way to another one is no resolution of the incident.
+            if (sentHere && (!sent.resolved() || sent.content().resolution() != null || !integration.expiresAlerts())) {
+                shared.notified(receiver, sent, delivery.occasion);
+            }
         }
         receipts.confirm(cluster);
         for (Delivery earlier : resolutionsBefore(delivery)) {

@@ -53,6 +53,7 @@ final class Receivers {
     void configure(NotifySettings settings) {
         Set<String> before = allNames();
         names = ReceiverNames.of(settings);
+        shared.useNames(names);
         List<StoredAlert> moved = new ArrayList<>();
         for (Receiver receiver : List.copyOf(senders.keySet())) {
             NotificationSender sender = Objects.requireNonNull(senders.get(receiver));

@@ -8,9 +8,12 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.incident.activity.Acknowledgement;
+import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.MessageComposer;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Incidents with texts for people, which depend on the cluster's profile and thresholds. Without a plan the texts are omitted. */
@@ -48,6 +51,35 @@ final class IncidentJson {
             }
         }
         return json;
+    }
+
+    /** The fields {@code acknowledgement} and {@code events}, where they have content. */
+    static JsonObject activity(Incident incident, IncidentActivity activity) {
+        JsonObject json = new JsonObject();
+        Acknowledgement acknowledgement = activity.covering(incident);
+        if (acknowledgement != null) {
+            json.put(
+                    "acknowledgement",
+                    JsonObject.of(
+                            "at",
+                            JsonForm.time(acknowledgement.at()),
+                            "author",
+                            acknowledgement.author(),
+                            "note",
+                            acknowledgement.note()));
+        }
+        List<JsonObject> events = activity.eventsOf(incident.id()).stream()
+                .map(event -> JsonObject.of(
+                        "at",
+                        JsonForm.time(event.at()),
+                        "kind",
+                        event.kind(),
+                        "subject",
+                        event.subject(),
+                        "detail",
+                        event.detail()))
+                .toList();
+        return events.isEmpty() ? json : json.put("events", events);
     }
 
     /** The incident and its first cause, for the overview. */

@@ -49,6 +49,7 @@ final class IncidentRoutes implements RouteSet {
     }
 
     private JsonObject json(Incident incident) {
-        return IncidentJson.full(incident, directory.plan(incident.watched()));
+        return IncidentJson.full(incident, directory.plan(incident.watched()))
+                .mergeIn(IncidentJson.activity(incident, sources.incidents().activity()));
     }
 }

@@ -39,7 +39,8 @@ final class PageRoutes implements RouteSet {
             "topology-layout.js",
             "topology.js",
             "views.css",
-            "widgets.js");
+            "widgets.js",
+            "write-dialog.js");
 
     /** Tells the UI which optional routes exist, so that it does not have to probe for them. */
     private static final String FEATURES = "features.json";

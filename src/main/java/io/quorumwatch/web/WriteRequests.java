@@ -32,8 +32,8 @@ record WriteRequests(
         MaintenanceManager manager, AgentClock clock, Duration timeout, String exampleBody, String afterTimeout) {
 
     private static final String RESERVATION = "/api/v1/clusters/[^/]+/reservations/[^/]+";
-    private static final Pattern POST_PATHS =
-            Pattern.compile("/api/v1/maintenance|/api/v1/clusters/[^/]+/backup|" + RESERVATION);
+    private static final Pattern POST_PATHS = Pattern.compile(
+            "/api/v1/maintenance|/api/v1/clusters/[^/]+/backup|/api/v1/incidents/[^/]+/acknowledge|" + RESERVATION);
     private static final Pattern DELETE_PATHS = Pattern.compile("/api/v1/maintenance/[\\w-]+|" + RESERVATION);
     private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/json\\s*(;.*)?");
     private static final int MAX_BODY_BYTES = 4096;

@@ -32,6 +32,7 @@ import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PauseWatch;
 import io.quorumwatch.time.Timers;
 import io.quorumwatch.watcher.Watchers;
+import io.quorumwatch.web.AcknowledgeRoute;
 import io.quorumwatch.web.BackupRoute;
 import io.quorumwatch.web.RouteSet;
 import io.quorumwatch.web.WebFace;
@@ -168,6 +169,7 @@ public final class AgentRuntime {
                         transport, new WatchPlans(profiles, registered), outputs, sources, active, discovery, clock);
         List<RouteSet> more = new ArrayList<>(routes);
         more.add(new BackupRoute(outputs.maintenance(), backupTracker::report, clock));
+        more.add(new AcknowledgeRoute(outputs.maintenance(), outputs.board(), outputs.activity()::flush, clock));
         http = new HttpAssembly(
                 config, web, more, registered, outputs, sources, fleet == null ? null : fleet.sources(), clock);
         face = http.face();

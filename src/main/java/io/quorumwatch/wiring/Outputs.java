@@ -53,6 +53,7 @@ final class Outputs {
     private final Journal journal;
     private final MetricsBinder metrics;
     private final Notifier notifier;
+    private final ActivitySync activity;
     private final EventLog log;
     private final MaintenanceManager maintenance;
     private final boolean inFleet;
@@ -89,6 +90,8 @@ final class Outputs {
                 new LocalHealth(snapshot, clusterSnapshots, incidents, selfReport, barrier, clock),
                 selfReport,
                 clock);
+        notifier.useActivity(board.activity());
+        activity = new ActivitySync(board.activity(), config.agent().journalDirectory(), transport, clock);
         maintenance = new MaintenanceManager(
                 config.agent().journalDirectory(), transport, this::stateOf, this::useSchedule, clock);
         log = new EventLog(names(config));
@@ -107,7 +110,7 @@ final class Outputs {
 
     /** In the order in which they start. */
     List<Deployable> verticles() {
-        return List.of(metrics, log, health, journal, notifier, incidents, maintenance);
+        return List.of(metrics, log, health, journal, activity, notifier, incidents, maintenance);
     }
 
     Future<Void> useReceivers(NotifySettings receivers) {
@@ -171,6 +174,10 @@ final class Outputs {
 
     LocalIncidents localIncidents() {
         return localIncidents;
+    }
+
+    ActivitySync activity() {
+        return activity;
     }
 
     Notifier notifier() {

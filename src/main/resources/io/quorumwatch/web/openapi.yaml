@@ -463,6 +463,43 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Incident"}
         "404": {$ref: "#/components/responses/Refusal"}
+  /api/v1/incidents/{id}/acknowledge:
+    post:
+      tags: [clusters]
+      summary: Acknowledge an open incident
+      description: Stops its reminders until it gets worse. Any agent of a fleet accepts it.
+      security: [{writeToken: []}]
+      parameters:
+        - {name: id, in: path, required: true, description: The incident's ID or its cluster's name., schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                author: {type: string, maxLength: 200}
+                note: {type: string, maxLength: 200}
+      responses:
+        "200":
+          description: It is acknowledged, and that is persisted if the agent has a journal directory.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, acknowledged]
+                properties:
+                  id: {type: string}
+                  acknowledged: {type: boolean}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "401": {$ref: "#/components/responses/Refusal"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "409": {$ref: "#/components/responses/Refusal"}
+        "413": {$ref: "#/components/responses/Refusal"}
+        "415": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/blind-spots:
     get:
       tags: [clusters]
@@ -944,6 +981,22 @@ components:
               description: How many voters there are, how many are not down, and how many a quorum needs (all, where service needs every one). Null if that is not known.
               properties: {total: {type: integer}, up: {type: integer}, quorum: {type: integer}}
         summary: {type: string, description: "The impact, the facts and a proven cause in a few sentences, as in notifications. HTTP API and webhooks only."}
+        acknowledgement:
+          type: object
+          description: Present while an acknowledgement stops the reminders. HTTP API only.
+          required: [at, author, note]
+          properties: {at: {type: string, format: date-time}, author: {type: string}, note: {type: string}}
+        events:
+          type: array
+          description: Its timeline, oldest first; left out while that is empty. HTTP API only.
+          items:
+            type: object
+            required: [at, kind, subject, detail]
+            properties:
+              at: {type: string, format: date-time}
+              kind: {type: string, description: "`ended`, `notified` or `acknowledged`. Ignore others."}
+              subject: {type: string, description: "The condition, the receiver or the author."}
+              detail: {type: string, description: "The condition's member, the message's status or the note. May be empty."}
         durations:
           type: [object, "null"]
           description: How long the cluster was affected until `at`. Null for the agent's own incidents, and from an older agent.

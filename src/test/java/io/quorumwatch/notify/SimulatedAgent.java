@@ -3,6 +3,8 @@ package io.quorumwatch.notify;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.Secret;
+import io.quorumwatch.incident.activity.ActivitySnapshot;
+import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.notify.DeliveryStore.Content;
@@ -32,6 +34,7 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     final String name;
     ErrorBarrier barrier = ErrorBarrier.NONE;
     DeliveryGate gate = this;
+    IncidentActivity activity = new IncidentActivity();
     boolean paused;
     boolean diskFull;
     Map<String, String> stalledRemovals = Map.of();
@@ -73,6 +76,11 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
         ownReceipts.clear();
         dispatcher =
                 new Dispatcher(name, this, this, gate, this, () -> "https://watch.test", this, this::after, world.time);
+        ActivitySnapshot stored = activity.snapshot();
+        activity = new IncidentActivity();
+        activity.merge(stored);
+        world.open.values().forEach(activity::update);
+        dispatcher.useActivity(activity);
         dispatcher.configure(world.settings());
         dispatcher.restore(upgraded ? null : new Content(List.copyOf(disk.values()), incomplete), journal);
         dispatcher.watch(world.plans());
@@ -91,6 +99,7 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
 
     private void tick() {
         dispatcher().tick();
+        world.live().forEach(peer -> peer.activity.merge(activity.toShare(world.time.wall())));
         flush();
         var unused = after(Dispatcher.INTERVAL.toMillis(), this::tick);
     }

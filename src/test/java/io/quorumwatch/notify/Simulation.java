@@ -156,6 +156,7 @@ final class Simulation {
 
     void publish(Incident incident) {
         open.compute(incident.watched(), (cluster, before) -> incident.resolved() ? null : incident);
+        live().forEach(each -> each.activity.update(incident));
         live().forEach(each -> each.dispatcher().update(incident));
     }
 

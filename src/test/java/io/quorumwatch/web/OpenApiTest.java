@@ -97,6 +97,8 @@ class OpenApiTest {
             new AlertLinks(TestClusters.loadAll(Path.of("conf/quorumwatch.yaml")), WebConfig.OPEN, cluster -> List.of())
                     .mount(router);
             new BackupRoute(sources.maintenance(), cluster -> Future.succeededFuture(true), clock).mount(router);
+            new AcknowledgeRoute(sources.maintenance(), sources.incidents(), Future::succeededFuture, clock)
+                    .mount(router);
             Set<String> paths = new TreeSet<>();
             for (Route route : router.getRoutes()) {
                 String path = Objects.requireNonNull(route.getPath());

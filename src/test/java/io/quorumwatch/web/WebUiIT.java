@@ -57,6 +57,11 @@ class WebUiIT {
                 browser.awaitText(".timeline", "down or unreachable", "Incident opened");
                 browser.awaitText("[data-chart=database]", etcd.member(victim).name() + " no data");
                 browser.checkLayout("etcd-incident");
+                browser.click("[name=acknowledge]");
+                browser.type("#note", "<i>new disk</i>");
+                browser.type("#token", TOKEN);
+                browser.click("dialog [type=submit]");
+                browser.awaitText("main .notice", "Acknowledged", "<i>new disk</i>");
                 incident = agent.http()
                         .get("/api/v1/incidents")
                         .json()
@@ -64,7 +69,7 @@ class WebUiIT {
                         .asText();
 
                 etcd.restart(victim);
-                browser.awaitText(".timeline", "Incident resolved");
+                browser.awaitText(".timeline", "Acknowledged", "Ended:", "Incident resolved");
                 assertThat(browser.texts(".cause").get(0)).doesNotContain("The incident is resolved");
                 browser.leave();
                 assertThat(agent.stop()).isEqualTo(AgentProcess.TERMINATED);

@@ -1,9 +1,10 @@
 // @ts-check
 // The page of one incident, open or resolved. Notifications link here.
 
-/** @import { ClusterSummary, Incident, Page, Symptom, Tone } from './types.js' */
+/** @import { ClusterSummary, Incident, IncidentEvent, Page, Symptom, Tone } from './types.js' */
+/** @import { Write } from './write-dialog.js' */
 import { html, nothing } from './lit-html.js';
-import { fetchIncident } from './api.js';
+import { fetchIncident, request } from './api.js';
 import { causeCard, causeTitle, evidence, incidentBadge, otherCauses } from './cause.js';
 import { chartGrid } from './charts.js';
 import { loadDetails, quorumText } from './cluster.js';
@@ -12,11 +13,12 @@ import { duration, groupBy } from './format.js';
 import { incidentUrl } from './routes.js';
 import { topology } from './topology.js';
 import { badge, clusterLink, messagePage, notice, severityBadge, severityTone, time } from './widgets.js';
+import { field, openDialog } from './write-dialog.js';
 
 /** @typedef {{at: string, tone: Tone, content: unknown}} TimelineEvent */
 
-/** @param {ClusterSummary[]} clusters @param {string} id @returns {Promise<Page>} */
-export async function incidentPage(clusters, id) {
+/** @param {ClusterSummary[]} clusters @param {string} id @param {boolean} writable @returns {Promise<Page>} */
+export async function incidentPage(clusters, id, writable) {
   const incident = await fetchIncident(id);
   if (!incident) {
     return messagePage('Incident not found', `There is no incident ${id} among the open and the last 100 resolved incidents.`);
@@ -35,13 +37,42 @@ export async function incidentPage(clusters, id) {
         ${incidentBadge(incident)}
         <p>${[age(incident, now), !resolvedAt && summary && quorumText(summary)].filter(Boolean).join(' · ')}</p>
         ${summary ? html`<a class="aside" href=${runbook}>Runbook</a>` : nothing}
+        ${resolvedAt || incident.acknowledgement ? nothing : acknowledgeButton(incident, writable)}
       </div>
+      ${acknowledgedNotice(incident, now)}
       <p class="summary">${incident.summary}</p>
       ${causeCard(incident, now, evidence(cause, now))} ${otherCauses(incident, now)}
       <div class="pair">${timeline(incident, now)} ${cluster && !resolvedAt ? topology(cluster, 'Current topology') : nothing}</div>
       ${charts && (!resolvedAt || resolvedAt > charts.from) ? chartGrid(charts, incident) : nothing}
     `,
   };
+}
+
+/** @param {Incident} incident @param {boolean} writable */
+function acknowledgeButton({ id }, writable) {
+  const fields = html`
+    <p>This stops reminders until the incident gets worse. Updates and a new outage are still sent.</p>
+    <label>Your name (optional) <input id="author" maxlength="200"></label>
+    <label>Note (optional) <input id="note" maxlength="200"></label>`;
+  /** @type {Write} */
+  const write = (form, token) => {
+    const body = { author: field(form, 'author').value, note: field(form, 'note').value };
+    return request(`api/v1/incidents/${encodeURIComponent(id)}/acknowledge`, 'POST', { token, body });
+  };
+  return html`<button name="acknowledge" @click=${() => openDialog('Acknowledge', fields, writable, write)}>Acknowledge</button>`;
+}
+
+/** @param {string} author */
+const acknowledgedBy = (author) => html`<b>Acknowledged${author && ` by ${author}`}</b>`;
+
+/** @param {Incident} incident @param {number} now */
+function acknowledgedNotice({ acknowledgement }, now) {
+  if (!acknowledgement) {
+    return nothing;
+  }
+  const { author, at, note } = acknowledgement;
+  return notice('info', html`${acknowledgedBy(author)} at ${time(at, now)}${note && `: ${note}`}
+    <small class="line">Reminders are off until the incident gets worse.</small>`);
 }
 
 /** @param {Incident} incident @param {number} now */
@@ -55,17 +86,38 @@ function timeline(incident, now) {
   const events = [
     ...groupBy(symptoms, (each) => [each.condition, each.summary, each.severity, each.firing, each.flapping, each.held_back_by, each.since.slice(0, 16)]).map(symptomEvent),
     { at: incident.opened_at, tone: 'info', content: html`<b>Incident opened</b><small class="line">${incident.id}</small>` },
+    ...groupBy(incident.events ?? [], (each) => [each.kind, each.kind === 'ended' ? each.subject : each.detail, each.at.slice(0, 19)])
+      .flatMap((group) => activityEvents(group, symptoms)),
   ];
-  events.sort((a, b) => a.at.localeCompare(b.at));
   if (incident.resolved_at) {
     const removed = incident.resolution === 'removed';
     const text = removed ? 'Incident closed: the cluster was removed' : 'Incident resolved';
     events.push({ at: incident.resolved_at, tone: removed ? 'info' : 'good', content: html`<b>${text}</b>` });
   }
+  events.sort((a, b) => a.at.localeCompare(b.at));
   return html`<section class="card">
     <h2>Timeline</h2>
     <ol class="timeline">${events.map(({ at, tone, content }) => html`<li class=${tone}>${time(at, now)}<div>${content}</div></li>`)}</ol>
   </section>`;
+}
+
+/** @param {IncidentEvent[]} group @param {Symptom[]} symptoms @returns {TimelineEvent[]} */
+function activityEvents(group, symptoms) {
+  const [{ at, kind, subject, detail }] = group;
+  switch (kind) {
+    case 'ended': {
+      const ended = symptoms.filter((each) => each.condition === subject && group.some((event) => event.detail === (each.subject ?? '')));
+      return [{ at, tone: 'good', content: html`<b>Ended:</b> ${ended.length ? findingText(ended) : subject}` }];
+    }
+    case 'notified': {
+      const receivers = [...new Set(group.map((each) => each.subject))].join(', ');
+      return [{ at, tone: 'info', content: html`<b>Notified:</b> ${detail}<small class="line">${receivers}</small>` }];
+    }
+    case 'acknowledged':
+      return [{ at, tone: 'info', content: html`${acknowledgedBy(subject)}<small class="line">${detail}</small>` }];
+    default:
+      return [];
+  }
 }
 
 /** @param {Symptom[]} group @returns {TimelineEvent} */

@@ -102,6 +102,15 @@ export interface Incident {
   resolution?: 'recovered' | 'removed' | null;
   findings: Symptom[];
   causes: Cause[];
+  acknowledgement?: { at: string; author: string; note: string };
+  events?: IncidentEvent[];
+}
+
+export interface IncidentEvent {
+  at: string;
+  kind: string;
+  subject: string;
+  detail: string;
 }
 
 export interface Strip {

@@ -1,0 +1,165 @@
+package io.quorumwatch.incident.activity;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Resolution;
+import io.quorumwatch.bus.Topic;
+import io.quorumwatch.time.Instants;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The acknowledgements and events of recent incidents. Snapshots can be merged in any order, and more than once. Thread-safe. */
+public final class IncidentActivity {
+
+    static final int MAX_EVENTS_PER_INCIDENT = 64;
+    static final int MAX_EVENTS = 5000;
+
+    /** These show who was paged first, so reminders never displace them. */
+    private static final int FIRST_EVENTS = 16;
+
+    private static final int MAX_ACKNOWLEDGEMENTS = 1000;
+
+    /** The latest state of each open incident, by cluster. */
+    private final Map<String, Incident> open = new HashMap<>();
+
+    private final Map<String, Acknowledgement> acknowledgements = new HashMap<>();
+    private final Map<String, List<IncidentEvent>> events = new HashMap<>();
+    private int eventCount;
+    private long revision;
+
+    /** Records the conditions that have ended, and lets an acknowledgement lapse. Pass every change of every incident. */
+    public synchronized void update(Incident incident) {
+        Incident before =
+                incident.resolved() ? open.remove(incident.watched()) : open.put(incident.watched(), incident);
+        if (before != null && before.id().equals(incident.id()) && incident.resolution() != Resolution.REMOVED) {
+            Set<Topic> firing = incident.conditions().stream()
+                    .filter(IncidentCondition::firing)
+                    .map(IncidentCondition::topic)
+                    .collect(Collectors.toSet());
+            for (IncidentCondition each : before.conditions()) {
+                if (each.firing() && !firing.contains(each.topic())) {
+                    add(new IncidentEvent(
+                            incident.id(),
+                            incident.at(),
+                            IncidentEvent.ENDED,
+                            each.condition(),
+                            Objects.requireNonNullElse(each.subject(), "")));
+                }
+            }
+        }
+        if (before == null) {
+            // A renamed cluster keeps its incident.
+            open.values()
+                    .removeIf(other ->
+                            other.id().equals(incident.id()) && !other.watched().equals(incident.watched()));
+        }
+        Acknowledgement known = acknowledgements.get(incident.id());
+        if (known != null) {
+            keep(known.after(incident));
+        }
+    }
+
+    /** Acknowledges the incident in this state. It replaces an earlier acknowledgement, even one from an agent whose clock is ahead. */
+    public synchronized void acknowledge(Incident incident, String author, String note, Instant now) {
+        Acknowledgement earlier = acknowledgements.get(incident.id());
+        Instant at = (earlier == null ? now : Instants.later(now, earlier.at().plusMillis(1)))
+                .truncatedTo(ChronoUnit.MILLIS);
+        keep(Acknowledgement.of(incident, author, note, at));
+        add(new IncidentEvent(incident.id(), at, IncidentEvent.ACKNOWLEDGED, author, note));
+    }
+
+    /** Returns the acknowledgement that covers this state of the incident, or null. */
+    public synchronized @Nullable Acknowledgement covering(Incident incident) {
+        Acknowledgement known = acknowledgements.get(incident.id());
+        return known != null && known.covers(incident) ? known : null;
+    }
+
+    /** Whether the cluster has an open incident, all of which is acknowledged. */
+    public synchronized boolean isAcknowledged(String cluster) {
+        Incident incident = open.get(cluster);
+        return incident != null && covering(incident) != null;
+    }
+
+    /** The events of the incident with this id, oldest first. */
+    public synchronized List<IncidentEvent> eventsOf(String incident) {
+        return List.copyOf(events.getOrDefault(incident, List.of()));
+    }
+
+    public synchronized void add(IncidentEvent event) {
+        List<IncidentEvent> known = events.computeIfAbsent(event.incident(), first -> new ArrayList<>());
+        int position = Collections.binarySearch(known, event, IncidentEvent.OLDEST_FIRST);
+        if (position >= 0) {
+            return;
+        }
+        known.add(-position - 1, event);
+        if (known.size() > MAX_EVENTS_PER_INCIDENT) {
+            revision += known.remove(FIRST_EVENTS).equals(event) ? 0 : 1;
+            return;
+        }
+        revision++;
+        if (++eventCount > MAX_EVENTS) {
+            List<IncidentEvent> oldest = Collections.min(
+                    events.values(),
+                    Comparator.comparing(each -> each.get(each.size() - 1).at()));
+            events.remove(oldest.get(0).incident());
+            eventCount -= oldest.size();
+        }
+    }
+
+    private void keep(Acknowledgement next) {
+        Acknowledgement before = acknowledgements.get(next.incident());
+        revision += acknowledgements
+                        .merge(next.incident(), next, Acknowledgement::merge)
+                        .equals(before)
+                ? 0
+                : 1;
+        if (acknowledgements.size() > MAX_ACKNOWLEDGEMENTS) {
+            acknowledgements.remove(Collections.min(
+                            acknowledgements.values(),
+                            Comparator.comparing((Acknowledgement each) -> !each.lapsed())
+                                    .thenComparing(Acknowledgement::at))
+                    .incident());
+        }
+    }
+
+    /** Adds what was stored, or what another agent knows. */
+    public synchronized void merge(ActivitySnapshot snapshot) {
+        snapshot.acknowledgements().forEach(this::keep);
+        snapshot.events().forEach(this::add);
+    }
+
+    /** Increases with every change of the {@link #snapshot}. */
+    public synchronized long revision() {
+        return revision;
+    }
+
+    public synchronized ActivitySnapshot snapshot() {
+        return new ActivitySnapshot(
+                List.copyOf(acknowledgements.values()),
+                events.values().stream().flatMap(List::stream).toList());
+    }
+
+    /** The acknowledgements of open incidents, and the events after this time. Ends are left out, because every agent records its own. */
+    public synchronized ActivitySnapshot toShare(Instant since) {
+        return new ActivitySnapshot(
+                open.values().stream()
+                        .flatMap(incident -> Stream.ofNullable(acknowledgements.get(incident.id())))
+                        .toList(),
+                events.values().stream()
+                        .flatMap(List::stream)
+                        .filter(event ->
+                                event.at().isAfter(since) && !event.kind().equals(IncidentEvent.ENDED))
+                        .toList());
+    }
+}

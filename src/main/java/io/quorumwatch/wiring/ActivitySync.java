@@ -1,0 +1,135 @@
+package io.quorumwatch.wiring;
+
+import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.incident.activity.ActivityFile;
+import io.quorumwatch.incident.activity.ActivitySnapshot;
+import io.quorumwatch.incident.activity.IncidentActivity;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.PollLoop;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.buffer.Buffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Persists the {@link IncidentActivity} and shares it with the fleet, because a person may acknowledge on any agent. */
+final class ActivitySync extends VerticleBase {
+
+    private static final String TOPIC = "incident-activity";
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /** Fleet messages can be lost, so an event is sent for this long, and an acknowledgement until its incident resolves. */
+    private static final Duration REPEAT_FOR = Duration.ofSeconds(20);
+
+    /** A disk that hangs must delay neither the start nor the stop of the agent for long. */
+    private static final long DISK_TIMEOUT_SECONDS = 2;
+
+    private static final Logger logger = LoggerFactory.getLogger(ActivitySync.class);
+
+    private final IncidentActivity activity;
+    private final @Nullable ActivityFile file;
+    private final @Nullable FleetTransport fleet;
+    private final AgentClock clock;
+    private Future<Void> writing = Future.succeededFuture();
+    private long storedRevision;
+    private boolean failing;
+
+    ActivitySync(
+            IncidentActivity activity,
+            @Nullable Path journalDirectory,
+            @Nullable FleetTransport fleet,
+            AgentClock clock) {
+        this.activity = activity;
+        this.fleet = fleet;
+        this.clock = clock;
+        file = journalDirectory == null ? null : new ActivityFile(journalDirectory);
+    }
+
+    @Override
+    public Future<?> start() {
+        if (fleet != null) {
+            fleet.subscribe(TOPIC, this::receive);
+            fleet.onMembership(agents -> share(Instant.MIN));
+        }
+        new PollLoop(Timers.of(vertx), clock, INTERVAL, this::tick).start(INTERVAL);
+        return persistInTime();
+    }
+
+    @Override
+    public Future<?> stop() {
+        return persistInTime();
+    }
+
+    /** Shares and persists the present state at once. May be called from any thread. */
+    Future<Void> flush() {
+        return context == null
+                ? Future.failedFuture("the agent is starting")
+                : OnContext.run(context, () -> {
+                    share(clock.wall().minus(REPEAT_FOR));
+                    return persist();
+                });
+    }
+
+    private void tick() {
+        share(clock.wall().minus(REPEAT_FOR));
+        if (writing.isComplete() && activity.revision() != storedRevision) {
+            writing = persist();
+        }
+    }
+
+    private void share(Instant since) {
+        FleetTransport transport = fleet;
+        if (transport == null) {
+            return;
+        }
+        ActivitySnapshot snapshot = activity.toShare(since);
+        if (snapshot.hasContent()) {
+            vertx.executeBlocking(snapshot::encode, false)
+                    .onSuccess(json -> transport.publish(TOPIC, Buffer.buffer(json)))
+                    .onFailure(failure -> logger.debug("incident_activity_not_shared", failure));
+        }
+    }
+
+    private void receive(String sender, Buffer message) {
+        vertx.executeBlocking(() -> ActivitySnapshot.decode(message.getBytes(), Path.of(TOPIC)), false)
+                .onSuccess(activity::merge)
+                .onFailure(failure -> logger.atDebug()
+                        .addKeyValue("agent", sender)
+                        .setCause(failure)
+                        .log("incident_activity_ignored"));
+    }
+
+    private Future<Void> persistInTime() {
+        return persist().timeout(DISK_TIMEOUT_SECONDS, TimeUnit.SECONDS).otherwiseEmpty();
+    }
+
+    private Future<Void> persist() {
+        ActivityFile store = file;
+        if (store == null) {
+            return Future.succeededFuture();
+        }
+        long revision = activity.revision();
+        return context.<Void>executeBlocking(() -> {
+                    store.sync(activity);
+                    return null;
+                })
+                .andThen(result -> {
+                    if (result.succeeded()) {
+                        storedRevision = revision;
+                    } else if (!failing) {
+                        logger.atWarn()
+                                .addKeyValue("error", DiskTrouble.of(result.cause()))
+                                .log("incident_activity_not_stored");
+                    }
+                    failing = result.failed();
+                });
+    }
+}

@@ -1,0 +1,124 @@
+package io.quorumwatch;
+
+import static io.quorumwatch.EmbeddingHost.await;
+import static io.quorumwatch.EmbeddingHost.awaitComponent;
+import static io.quorumwatch.bus.HealthStatus.AFFECTED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.custom.WatcherRegistry;
+import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.fleet.transport.InMemoryFleet;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.wiring.AgentRuntime;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole agents, paging for a missing backup. The member, Slack and the fleet's network are mocks. */
+@Timeout(150)
+@ExtendWith(VertxExtension.class)
+class AcknowledgeVertxTest {
+
+    private static final String TOKEN = "0123456789abcdef";
+    private static final String INCIDENTS = "/api/v1/incidents";
+    private static final String ROUTE = INCIDENTS + "/kv/acknowledge";
+    private static final String NOTE = "{\"note\": \"new disk\"}";
+
+    private final InMemoryFleet network = new InMemoryFleet();
+
+    @TempDir
+    private Path directory;
+
+    private EmbeddingHost host;
+
+    @BeforeEach
+    void startMocks(Vertx vertx) throws Exception {
+        host = new EmbeddingHost(vertx);
+    }
+
+    private JsonObject settings(String agent) throws Exception {
+        JsonObject settings = host.options()
+                .addCluster(host.cluster("kv").put("backup", JsonObject.of("max-age", "2s", "severity", "page")))
+                .setJournalDirectory(directory.resolve(agent))
+                .toJson();
+        settings.getJsonObject("http")
+                .put(
+                        "write-token-file",
+                        Files.writeString(directory.resolve("token"), TOKEN).toString());
+        return settings;
+    }
+
+    @Test
+    void needsTheTokenAndSurvivesARestart(Vertx vertx) throws Exception {
+        Agent first = new Agent(new AgentOptions(settings("a")));
+        String deployment = vertx.deployVerticle(first).await();
+        host.awaitMessage("Firing (page)");
+        assertThat(host.post(first, ROUTE, "wrong", NOTE).statusCode()).isEqualTo(401);
+        assertThat(host.post(first, INCIDENTS + "/other/acknowledge", TOKEN, NOTE)
+                        .statusCode())
+                .isEqualTo(404);
+        for (String body : List.of("[]", "{\"note\": 1}", "{\"nite\": \"\"}", "{\"note\": \"a\\nb\"}")) {
+            assertThat(host.post(first, ROUTE, TOKEN, body).statusCode())
+                    .as(body)
+                    .isEqualTo(400);
+        }
+        assertThat(host.get(first, INCIDENTS)).doesNotContain("acknowledge");
+
+        assertThat(host.post(first, ROUTE, TOKEN, NOTE).statusCode()).isEqualTo(200);
+        vertx.undeploy(deployment).await();
+        Agent second = new Agent(new AgentOptions(settings("a")));
+        var unused = vertx.deployVerticle(second).await();
+
+        awaitComponent(second, "kv/backup", AFFECTED, "backup-overdue");
+        assertThat(host.get(second, INCIDENTS)).contains("acknowledgement", "new disk", "notified");
+    }
+
+    @Test
+    void survivesAHandover() throws Exception {
+        Vertx one = Vertx.vertx();
+        Vertx other = Vertx.vertx();
+        try {
+            Agent called = fleetAgent("a");
+            Agent peer = fleetAgent("b");
+            var unused = Future.all(one.deployVerticle(called), other.deployVerticle(peer))
+                    .await();
+            await(() -> assertThat(List.of(host.get(called, INCIDENTS), host.get(peer, INCIDENTS)))
+                    .allMatch(json -> json.contains("notified")));
+
+            assertThat(host.post(called, ROUTE, TOKEN, NOTE).statusCode()).isEqualTo(200);
+            one.undeploy(called.deploymentID()).await();
+
+            await(() -> assertThat(host.get(peer, INCIDENTS)).contains("acknowledgement", "new disk"));
+        } finally {
+            var unused = Future.join(one.close(), other.close()).await();
+        }
+    }
+
+    private Agent fleetAgent(String name) throws Exception {
+        JsonObject fleet =
+                JsonObject.of("listen", "127.0.0.1:5701", "peers", JsonArray.of("127.0.0.1:5701"), "replicas", 2);
+        AgentConfig config = new AgentOptions(settings(name).put("fleet", fleet)).load();
+        return new Agent(new AgentRuntime(
+                config,
+                VertxMetrics.newRegistry(),
+                Profiles.load(),
+                new SystemClock(),
+                WebConfig.OPEN,
+                List.of(),
+                new WatcherRegistry(),
+                network.join(name)));
+    }
+}

@@ -1,0 +1,121 @@
+package io.quorumwatch.incident.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.Severity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class IncidentActivityTest {
+
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final IncidentActivity activity = new IncidentActivity();
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void recordsWhenAConditionEndsButNoEndForARemovedCluster() {
+        activity.update(incident(0, "m0", "m1"));
+        activity.update(incident(5, "m0"));
+        activity.update(incident(5, "m0").closed(START.plusSeconds(9)));
+
+        assertThat(activity.eventsOf("kv-1"))
+                .containsExactly(new IncidentEvent("kv-1", START.plusSeconds(5), "ended", "member-down", "m1"));
+    }
+
+    @Test
+    void anOlderCopyDoesNotReviveALapsedAcknowledgement() {
+        activity.acknowledge(incident(0, "m0"), "ann", "", START);
+        ActivitySnapshot older = activity.snapshot();
+        activity.update(incident(5, "m0", "m1"));
+        activity.merge(older);
+        assertThat(activity.covering(incident(9, "m0"))).isNull();
+
+        activity.acknowledge(incident(9, "m0"), "bob", "", START.minusSeconds(60));
+        assertThat(activity.covering(incident(9, "m0")).author()).isEqualTo("bob");
+    }
+
+    @Test
+    void keepsTheFirstAndTheLatestEvents() {
+        IntStream.range(0, 500).forEach(second -> activity.add(sent("kv-1", second)));
+        assertThat(activity.eventsOf("kv-1"))
+                .hasSize(IncidentActivity.MAX_EVENTS_PER_INCIDENT)
+                .startsWith(sent("kv-1", 0))
+                .endsWith(sent("kv-1", 499));
+
+        IntStream.range(500, 5600).forEach(second -> activity.add(sent("kv-" + second, second)));
+        assertThat(activity.snapshot().events()).hasSize(IncidentActivity.MAX_EVENTS);
+        assertThat(activity.eventsOf("kv-1")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "null",
+                "{",
+                "{}",
+                "{\"acknowledgements\":[null],\"events\":[]}",
+                "{\"acknowledgements\":[],\"events\":[{\"at\":\"soon\"}]}"
+            })
+    void aDamagedFileIsMovedAsideAndReplaced(String content) throws IOException {
+        Path file = store(content);
+        activity.acknowledge(incident(0, "m0"), "ann", "disk", START);
+        new ActivityFile(directory).sync(activity);
+        IncidentActivity restored = new IncidentActivity();
+        new ActivityFile(directory).sync(restored);
+
+        assertThat(file.resolveSibling("activity.json.damaged")).hasContent(content);
+        assertThat(restored.snapshot()).isEqualTo(activity.snapshot());
+    }
+
+    @Test
+    void aFileOfANewerReleaseIsLeftUnchanged() throws IOException {
+        Path file = store("{\"format_version\":2}");
+        activity.add(sent("kv-1", 0));
+
+        assertThatThrownBy(() -> new ActivityFile(directory).sync(activity)).hasMessageContaining("format version 2");
+        assertThat(file).hasContent("{\"format_version\":2}");
+    }
+
+    private Path store(String content) throws IOException {
+        return Files.writeString(
+                Files.createDirectory(directory.resolve("incidents")).resolve("activity.json"), content);
+    }
+
+    private static IncidentEvent sent(String incident, int second) {
+        return new IncidentEvent(
+                incident, START.plusSeconds(second), IncidentEvent.NOTIFIED, "slack", "Reminder (page)");
+    }
+
+    private static Incident incident(int second, String... down) {
+        List<IncidentCondition> conditions = Stream.of(down)
+                .map(member -> new IncidentCondition("member-down", member, Severity.PAGE, START, true, null))
+                .toList();
+        return new Incident(
+                "kv",
+                "kv-1",
+                IncidentState.CHANGED,
+                START.plusSeconds(second),
+                START,
+                null,
+                Severity.PAGE,
+                conditions,
+                List.of());
+    }
+}
