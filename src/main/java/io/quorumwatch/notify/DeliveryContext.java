@@ -49,8 +49,10 @@ final class DeliveryContext {
     /** Adds an accepted message to its incident's timeline. A receiver that gets every change appears once for each status. */
     void notified(Receiver receiver, Alert alert, Integration.Occasion occasion) {
         String recipient = receiver.integration().displayName();
-        String name = receiver.kind().key() + " "
-                + (recipient.isEmpty() ? names.getOrDefault(receiver, receiver.server()) : recipient);
+        String address = recipient.isEmpty() ? names.getOrDefault(receiver, receiver.server()) : recipient;
+        // The names of receivers that share a server already have their kind.
+        boolean lacksKind = !recipient.isEmpty() || address.equals(receiver.server());
+        String name = lacksKind ? address + " (" + receiver.kind().key() + ")" : address;
         boolean everyChange = receiver.newsRule().everyChange();
         String status = (everyChange ? Integration.Occasion.FIRST : occasion).title(alert);
         String incident = alert.content().id();

@@ -97,10 +97,10 @@ class AcknowledgementTest {
                 .allMatch(event -> event.detail().equals("Firing (page)"))
                 .extracting(IncidentEvent::subject)
                 .containsExactlyInAnyOrder(
-                        "slack slack.test",
-                        "pagerduty pagerduty.test",
-                        "webhook webhook.test",
-                        "alertmanager alertmanager.test");
+                        "slack.test (slack)",
+                        "pagerduty.test (pagerduty)",
+                        "webhook.test (webhook)",
+                        "alertmanager.test (alertmanager)");
     }
 
     /** A cluster that is down after each change. */
