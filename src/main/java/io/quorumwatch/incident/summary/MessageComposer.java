@@ -91,7 +91,7 @@ public final class MessageComposer {
 
     /**
      * Returns the message without what the reader has from the previous one. A threat to data is always repeated, and so is a step that
-     * fences, that is more urgent now, or whose message may have scrolled away.
+     * fences, or whose message may have scrolled away. A rise in severity leaves out nothing, because it may have a new reader.
      *
      * @param standsAlone whether it starts a thread, and so must leave out nothing
      */
@@ -109,8 +109,9 @@ public final class MessageComposer {
         boolean whole = standsAlone || rise > 0;
         List<String> kept = dataConditions().findAny().isPresent() || !hasRoomForFault() ? essentialFacts() : List.of();
         List<String> facts = new ArrayList<>(message.facts());
-        facts.removeIf(fact -> !standsAlone && earlier.facts().contains(fact) && !kept.contains(fact));
-        facts.removeIf(fact -> fact.equals(pastOutage())
+        facts.removeIf(fact -> !whole && earlier.facts().contains(fact) && !kept.contains(fact));
+        facts.removeIf(fact -> !whole
+                && fact.equals(pastOutage())
                 && before.durations().outages() == summary.durations().outages());
         if (rise != 0 && message.title().equals(earlier.title())) {
             facts.add("The severity " + (rise > 0 ? "rose" : "fell") + " from "
