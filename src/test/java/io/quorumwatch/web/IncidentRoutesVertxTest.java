@@ -117,6 +117,7 @@ class IncidentRoutesVertxTest {
         Incident incident = says(stall());
         JsonObject shown = site.json(PATH + "/" + incident.id());
         assertThat(shown.getJsonObject("impact").remove("summary")).isEqualTo("acme may not be serving.");
+        assertThat(shown.remove("step")).isNotNull();
         String summary = "acme may not be serving: round-stall. The cause is not proven.";
         assertThat(shown).isEqualTo(new JsonObject(JsonForm.of(incident.withSummary(summary))));
         assertThat(incident.summary()).startsWith("acme may not be serving: no round was finalized in time.");
@@ -124,7 +125,9 @@ class IncidentRoutesVertxTest {
         assertThat(shown.getJsonArray("causes").getJsonObject(0).getString("cause"))
                 .isEqualTo("unknown");
         Incident resolved = says(flows());
-        assertThat(site.json(PATH + "/" + incident.id()))
+        JsonObject ended = site.json(PATH + "/" + incident.id());
+        assertThat(ended.remove("events")).asString().contains("ended", "round-stall");
+        assertThat(ended)
                 .isEqualTo(new JsonObject(JsonForm.of(resolved))
                         .put("summary", "acme has recovered. It was degraded for 1 s. The alert was: round-stall."));
     }
