@@ -73,4 +73,4 @@ link-cut: the link {subjects} {is} down
 link-one-way: messages {are} lost in the direction {subjects}
 link-flapping: the network of {subjects} {is} flapping
 network-slow: the network of {subjects} {is} slow
-gossip-failing: "{subjects} {cannot} exchange gossip (membership messages) with any peer"
+gossip-failing: "{subjects} {is} cut off from gossip (membership messages)"
