@@ -148,7 +148,8 @@ final class MemberConnection {
         RequestFailure classified = Failure.classify(thrown);
         RequestFailure failure = classified.kind() == Kind.CONNECT_TIMEOUT ? connectTimeout : classified;
         connectTimeout = failure.kind() == Kind.UNREACHABLE ? failure : RequestFailure.CONNECT_TIMEOUT;
-        fail(failure);
+        // A frozen server times out in the handshake. Whether that or an extended deadline comes first is chance.
+        fail(failure.kind() == Kind.TIMEOUT ? RequestFailure.TIMEOUT : failure);
     }
 
     private void onClosed(Connector.Opened gone) {
