@@ -127,6 +127,7 @@ final class ClusterDirectory {
                                 .map(window -> window.describe(now))
                                 .toList());
         json.remove(ClusterSummary.BLIND_SPOTS);
+        json.remove(ShownTimelines.FIELD);
         return json.getMap();
     }
 

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,7 @@ public final class ClusterSummary {
     private ClusterSummary() {}
 
     /**
-     * Returns the cluster's counts and blind spots.
+     * Returns the cluster's counts, recent timeline and blind spots.
      *
      * @param boardSpots the cluster's blind spots on the incident board
      */
@@ -38,6 +39,7 @@ public final class ClusterSummary {
         cluster.members().forEach((name, member) -> signals.put(name, member.signals()));
         List<BlindSpot> missingInputs = BlindSpots.ofVerdicts(cluster.state().plan(), cluster.verdicts(), signals);
         return counts(cluster)
+                .put(ShownTimelines.FIELD, ShownTimelines.encode(cluster.state().timeline()))
                 .put(
                         BLIND_SPOTS,
                         new JsonArray(Stream.concat(missingInputs.stream(), boardSpots.stream())
@@ -52,6 +54,7 @@ public final class ClusterSummary {
                 .put("name", cluster.name())
                 .put("profile", cluster.profile())
                 .put("critical", cluster.critical())
+                .put("labels", labels(cluster.state().plan()))
                 .put("looked", cluster.looked())
                 .put("leaders", new JsonArray(cluster.leaders()))
                 .put("members", JsonObject.of("total", cluster.members().size(), "up", up))
@@ -82,6 +85,7 @@ public final class ClusterSummary {
                 .put("name", name)
                 .put("profile", plan == null ? "" : plan.cluster().profile())
                 .put("critical", plan == null || plan.critical())
+                .put("labels", plan == null ? new JsonObject() : labels(plan))
                 .put("looked", false)
                 .put("leaders", JsonArray.of())
                 .put(
@@ -92,6 +96,11 @@ public final class ClusterSummary {
                 .put("votes", 0)
                 .put("quorum_lost", false)
                 .putNull("failure_tolerance");
+    }
+
+    private static JsonObject labels(WatchPlan plan) {
+        return new JsonObject(
+                new TreeMap<String, Object>(plan.cluster().options().labels()));
     }
 
     private static JsonObject byState(List<Verdict> findings) {

@@ -17,6 +17,7 @@ import io.quorumwatch.web.HostedApi;
 import io.quorumwatch.web.OwnerService;
 import io.quorumwatch.web.RestartAdvisor;
 import io.quorumwatch.web.RouteSet;
+import io.quorumwatch.web.ShownTimelines;
 import io.quorumwatch.web.WebFace;
 import io.quorumwatch.web.WebLimits;
 import io.quorumwatch.web.WebSettings;
@@ -54,6 +55,7 @@ final class HttpAssembly {
                 history,
                 outputs.snapshot(),
                 outputs.clusterSnapshots(),
+                new ShownTimelines(outputs.clusterSnapshots(), fleet)::at,
                 config.agent().journalDirectory(),
                 clock));
 

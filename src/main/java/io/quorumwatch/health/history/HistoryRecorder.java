@@ -3,7 +3,6 @@ package io.quorumwatch.health.history;
 import io.quorumwatch.disk.DiskTrouble;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
-import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.PollLoop;
@@ -14,11 +13,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +33,7 @@ public final class HistoryRecorder extends VerticleBase {
     private final History history;
     private final HealthSnapshot health;
     private final ClusterSnapshots clusters;
+    private final Function<Instant, Map<String, RecentService>> timelines;
     private final @Nullable Path journalDirectory;
     private final AgentClock clock;
     private List<PollLoop> loops = List.of();
@@ -44,11 +44,13 @@ public final class HistoryRecorder extends VerticleBase {
             History history,
             HealthSnapshot health,
             ClusterSnapshots clusters,
+            Function<Instant, Map<String, RecentService>> timelines,
             @Nullable Path journalDirectory,
             AgentClock clock) {
         this.history = history;
         this.health = health;
         this.clusters = clusters;
+        this.timelines = timelines;
         this.journalDirectory = journalDirectory;
         this.clock = clock;
     }
@@ -86,10 +88,7 @@ public final class HistoryRecorder extends VerticleBase {
 
     private @Nullable Void sample() {
         Instant now = clock.wall();
-        Map<String, ServiceTimeline> timelines = new HashMap<>();
-        clusters.all()
-                .forEach((name, cluster) -> timelines.put(name, cluster.state().timeline()));
-        history.status().sample(health.report(), timelines, now);
+        history.status().sample(health.report(), timelines.apply(now), now);
         history.charts().sample(clusters.all(), now);
         return null;
     }

@@ -1,5 +1,7 @@
 package io.quorumwatch.health.history;
 
+import java.util.function.IntUnaryOperator;
+
 /** The seconds that one cluster spent in each known status, per interval, oldest first. Not thread-safe. */
 final class StatusCounters {
 
@@ -39,6 +41,19 @@ final class StatusCounters {
                     seconds, Math.max(distance, 0), shifted, Math.max(-distance, 0), LENGTH - Math.abs(distance));
         }
         seconds = shifted;
+    }
+
+    /** Returns a copy in which each interval, by its index, was not ready for at least as long as it was down. */
+    StatusCounters withDowntime(IntUnaryOperator downSeconds) {
+        short[] copy = toArray();
+        for (int start = 0; start < LENGTH; start += WIDTH) {
+            int missing = Math.max(0, downSeconds.applyAsInt(start / WIDTH) - copy[start + NOT_READY]);
+            int ofReady = Math.min(missing, copy[start + READY]);
+            copy[start + NOT_READY] += (short) missing;
+            copy[start + READY] -= (short) ofReady;
+            copy[start + AFFECTED] -= (short) Math.min(missing - ofReady, copy[start + AFFECTED]);
+        }
+        return new StatusCounters(copy);
     }
 
     short[] toArray() {

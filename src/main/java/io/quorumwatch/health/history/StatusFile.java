@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.disk.DirectoryLock;
 import io.quorumwatch.disk.DurableFiles;
 import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.state.ServiceTimeline.Kind;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +67,25 @@ public record StatusFile(Path file, DirectoryLock lock, StatusHistory history) i
             }
             clusters.put(cluster.getKey(), MAPPER.convertValue(cluster.getValue(), short[].class));
         }
-        return new StatusHistory.Checkpoint(json.required("newest_interval").asLong(), clusters);
+        return new StatusHistory.Checkpoint(json.required("newest_interval").asLong(), clusters, service(json));
+    }
+
+    /** Files of releases up to 0.5.0 have no periods. */
+    private static Map<String, Map<Long, Kind>> service(JsonNode json) {
+        Map<String, Map<Long, Kind>> service = new HashMap<>();
+        for (Map.Entry<String, JsonNode> cluster : json.path("service").properties()) {
+            NavigableMap<Long, Kind> starts = new TreeMap<>();
+            cluster.getValue()
+                    .properties()
+                    .forEach(period -> starts.put(
+                            Long.valueOf(period.getKey()),
+                            Kind.valueOf(period.getValue().asText())));
+            if (!starts.isEmpty() && starts.lastEntry().getValue() != Kind.UNSEEN) {
+                throw new IllegalArgumentException("the last period has no end");
+            }
+            service.put(cluster.getKey(), starts);
+        }
+        return service;
     }
 
     /** Replaces the file atomically. */
@@ -78,7 +99,9 @@ public record StatusFile(Path file, DirectoryLock lock, StatusHistory history) i
                         "newest_interval",
                         checkpoint.newestInterval(),
                         "clusters",
-                        checkpoint.clusters())));
+                        checkpoint.clusters(),
+                        "service",
+                        checkpoint.service())));
     }
 
     @Override

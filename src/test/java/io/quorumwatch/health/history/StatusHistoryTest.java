@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -126,6 +127,37 @@ class StatusHistoryTest {
         assertThat(strip().intervals()).endsWith("unuur");
     }
 
+    @Test
+    void availabilitySurvivesARestartWithTheGapUnseen() throws IOException {
+        try (StatusFile file = StatusFile.open(directory, history)) {
+            pass(ServiceTimeline.Kind.DOWN, 60);
+            pass(ServiceTimeline.Kind.SERVING, 100_000);
+            file.save();
+        }
+        history = new StatusHistory();
+        timeline = ServiceTimeline.EMPTY;
+        now = now.plusSeconds(400);
+        StatusFile.open(directory, history).close();
+        pass(ServiceTimeline.Kind.DOWN, 1000);
+
+        assertThat(history.uptime("acme", Duration.ofDays(1), now))
+                .isEqualTo(new StatusHistory.Uptime(85_000, 1000, 400));
+        assertThat(history.uptime("acme", Duration.ofDays(30), now))
+                .isEqualTo(new StatusHistory.Uptime(100_000, 1060, 2_490_940));
+    }
+
+    @Test
+    void opensAFileWithoutAvailability() throws IOException {
+        Path file = store("{\"format_version\":1,\"newest_interval\":%s,\"clusters\":{\"acme\":%s}}"
+                .formatted(now.getEpochSecond() / 900, Collections.nCopies(StatusCounters.LENGTH, 1)));
+        StatusFile.open(directory, history).close();
+        observe(1, READY);
+
+        assertThat(file).exists();
+        assertThat(strip().notReadySeconds()).isEqualTo(95);
+        assertThat(history.uptime("acme", Duration.ofDays(1), now)).isEqualTo(new StatusHistory.Uptime(0, 0, 86_400));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "{\"clusters\":", "[]", "{\"newest_interval\":1,\"clusters\":{\"acme\":[1]}}"})
     void movesADamagedFileAside(String content) throws IOException {
@@ -149,10 +181,16 @@ class StatusHistoryTest {
                 Files.createDirectory(directory.resolve("history")).resolve("status.json"), content);
     }
 
+    private void pass(ServiceTimeline.Kind kind, int seconds) {
+        timeline = timeline.with(new ServiceTimeline.Period(kind, now, now.plusSeconds(seconds), "", null));
+        now = now.plusSeconds(seconds - 1L);
+        observe(1, READY);
+    }
+
     private void observe(int seconds, ComponentHealth... components) {
         for (int i = 0; i < seconds; i++) {
             now = now.plusSeconds(1);
-            history.sample(report(components), Map.of("acme", timeline), now);
+            history.sample(report(components), Map.of("acme", RecentService.of(timeline)), now);
         }
     }
 
