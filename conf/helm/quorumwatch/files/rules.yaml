@@ -239,7 +239,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: The Primary''s chunk buffer is filling up{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The buffer holds more than 3145728 bytes and is not being flushed. A Primary that cannot flush a full buffer stops accepting writes. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The buffer holds more than 3145728 bytes and is not being flushed. A Primary that cannot flush a full buffer stops accepting writes. This text quotes default thresholds; the cluster's may differ. Check the latency and throttling of object storage, and search the log of the node on its host for "flush|object_storage". Do not restart the node until its records are in object storage. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchClientCheckFailing
         expr: quorumwatch:condition_firing:alerting{condition="client-check-failing"}
         labels:
@@ -304,6 +304,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: Compaction is slow on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Local compaction took more than 30 seconds on average over the last 15 minutes. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchCompactionStopped
+        expr: quorumwatch:condition_firing:alerting{condition="compaction-stopped"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: A watch on the node has stopped compaction{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The node has a watch without a start revision, and more than 10000 revisions are not compacted. This text quotes default thresholds; the cluster's may differ. Make the clients that watch through the node reconnect with a current start revision. Until then, check the free disk space of all nodes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchComponentAffected
         expr: quorumwatch:condition_firing:alerting{condition="component-affected"}
         labels:
@@ -632,7 +639,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node rebuilt its local database{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The node discarded its database at startup and loaded it again from object storage. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The node discarded its database at startup and loaded it again from object storage. This text quotes default thresholds; the cluster's may differ. One rebuild is expected after a gap in the data. If it recurs, check the disk and data volume on the node's host, and search the log of the node on its host for "local_db_rebuild|loading_restarted". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMainNodeUnreachable
         expr: quorumwatch:condition_firing:alerting{condition="main-node-unreachable"}
         labels:
@@ -751,7 +758,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: The Elector deregistered an unresponsive node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped. This text quotes default thresholds; the cluster's may differ. To identify the node, search the log of the node on its host for "node_deregistered". It registers again when it is restarted. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeRemoved
         expr: quorumwatch:condition_firing:alerting{condition="node-removed"}
         labels:
@@ -800,7 +807,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: committed writes are not reaching object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A committed write has waited more than 120 s to be uploaded. Until then it exists only on the nodes, and the Primary stops accepting writes when its buffer is full. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A committed write has waited more than 120 s to be uploaded. Until then it exists only on the nodes, and the Primary stops accepting writes when its buffer is full. This text quotes default thresholds; the cluster's may differ. Check the latency and throttling of object storage, and search the log of the node on its host for "flush|object_storage". Do not restart the node until its records are in object storage. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchObjectStorageFailing
         expr: quorumwatch:condition_firing:alerting{condition="object-storage-failing"}
         labels:
@@ -814,14 +821,14 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Object storage is more than 50000 revisions behind the Primary{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: These revisions are committed but exist only in the nodes' local databases. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: These revisions are committed but exist only in the nodes' local databases. This text quotes default thresholds; the cluster's may differ. Check the latency and throttling of object storage, and search the log of the node on its host for "flush|object_storage". Do not restart the node until its records are in object storage. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchObjectStorageReadsFailing
         expr: quorumwatch:condition_firing:alerting{condition="object-storage-reads-failing"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node cannot read from object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Reads keep failing. A node needs them to load its data and to become Primary. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Reads keep failing. A node needs them to load its data and to become Primary. This text quotes default thresholds; the cluster's may differ. Check that object storage is reachable from the node's host and that the credentials may read and list the bucket. Do not restart a running node until reads work, because it could not load its data. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchObjectStorageSlow
         expr: quorumwatch:condition_firing:alerting{condition="object-storage-slow"}
         labels:
@@ -926,7 +933,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node holds the leader lock, but is still in recovery{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: It accepts no writes, and no other node can be promoted while it holds the lock. This text quotes default thresholds; the cluster's may differ. Run `ps -ef --forest` on the node's host, and read the Patroni and PostgreSQL logs of the node. Wait if it is replaying WAL, and end any long query that blocks the replay. If its `restore_command` hangs, repair the archive or end that command. If Patroni's `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: It accepts no writes, and no other node can be promoted while it holds the lock. This text quotes default thresholds; the cluster's may differ. Run `ps -ef --forest` on the node's host, and read the Patroni and PostgreSQL logs of the node. If it is replaying WAL, let it finish, and end any long query that blocks the replay. If its `restore_command` hangs, repair the archive or end that command. If Patroni's `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchProposalsFailing
         expr: quorumwatch:condition_firing:alerting{condition="proposals-failing"}
         labels:
@@ -969,6 +976,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: The Primary writes synchronously to object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Quorum writes are configured but not in use. Writes are durable, but each one waits for object storage. This text quotes default thresholds; the cluster's may differ. To see which Replicas the Primary stopped counting, search the log of the node on its host for "write_path_switched|quorum_rollback|degraded". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchQuorumWritesSlow
+        expr: quorumwatch:condition_firing:alerting{condition="quorum-writes-slow"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Writes that wait for the Replicas are slow{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The mean duration of a quorum write, including its wait in the Primary's queue, is above 0.5 s. This text quotes default thresholds; the cluster's may differ. Check the round trip from the Primary to each Replica, then the nodes' disk latency (`iostat -x 1 5`) and the write rate. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchRegistrationRetrying
         expr: quorumwatch:condition_firing:alerting{condition="registration-retrying"}
         labels:
@@ -1116,6 +1130,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: The committee has a server that is not watched{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'The servers have bonds to more peers than the agent''s configuration has, so the faults of one go unnoticed. If you added a server, add it to the members of {{ $labels.watched }} in the agent''s configuration, and reload. If you leave servers out on purpose, set the parameter committee-size. If nobody added one, keep the logs and escalate this as a security incident: it has the committee''s secret. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+      - alert: QuorumwatchSettlementStopped
+        expr: quorumwatch:condition_firing:alerting{condition="settlement-stopped"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node has stopped settling on L1{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: It has created L1 transactions, and none of them becomes final. This text quotes default thresholds; the cluster's may differ. Check the L1 balance of the operator accounts of the node, then its L1 endpoint, and search its log for eth_tx_manager. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchSnapshotFailing
         expr: quorumwatch:condition_firing:alerting{condition="snapshot-failing"}
         labels:
@@ -1143,7 +1164,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node cannot read its storage backend{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The backend holds the data and elects the active node. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The backend holds the data and elects the active node. This text quotes default thresholds; the cluster's may differ. Check the backend in the `storage` stanza of the node, such as Consul, and the network path to it from its host. Vault recovers by itself when it is back. Do not restart Vault, because it would come back sealed. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchStorageRetryPressure
         expr: quorumwatch:condition_firing:alerting{condition="storage-retry-pressure"}
         labels:

@@ -171,6 +171,7 @@ class ArchitectureTest {
                 "PeerUrls",
                 "Pod",
                 "Prose",
+                "Question",
                 "RequestFailure",
                 "Texts",
                 "TlsFault",

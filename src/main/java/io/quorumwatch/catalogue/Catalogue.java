@@ -184,6 +184,11 @@ public final class Catalogue {
         return traits.metrics().getOrDefault(signal, List.of());
     }
 
+    /** The names of the signals that the profile defines. */
+    Set<String> signals() {
+        return traits.metrics().keySet();
+    }
+
     /** Whether the profile defines the signal. */
     boolean hasSignal(String signal) {
         return traits.metrics().containsKey(signal);

@@ -1,6 +1,7 @@
 package io.quorumwatch.cli;
 
 import io.quorumwatch.Agent;
+import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.ListenOption;
 import io.quorumwatch.cli.agent.LogOptions;
@@ -22,11 +23,13 @@ import io.quorumwatch.simulate.demo.SimulatedMembers;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.json.Json;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -102,7 +105,7 @@ final class DemoCommand implements Callable<Integer> {
                 config(options, served.ports(), logs, profiles), profiles, List.of(new DemoRoutes(served)::mount));
         DemoConsole view = DemoConsole.of(
                 served,
-                new DemoConsole.Watch(agent::health, agent::openIncidents),
+                new DemoConsole.Watch(agent::health, agent::openIncidents, answers(agent)),
                 header(agent, committee, logs),
                 () -> System.exit(0));
         run.stopOnSignal(view::stop, () -> {
@@ -118,6 +121,12 @@ final class DemoCommand implements Callable<Integer> {
         }
         run.awaitStop();
         return ExitCode.OK;
+    }
+
+    private static Supplier<List<String>> answers(Agent agent) {
+        return agent.listen().contains(":")
+                ? new DemoAnswers(AgentAddress.of(URI.create("http://" + agent.listen())), CommitteeOptions.INSTANCE)
+                : List::of;
     }
 
     private @Nullable Scenario course() {

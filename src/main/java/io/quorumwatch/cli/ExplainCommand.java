@@ -1,6 +1,7 @@
 package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.console.Colour;
 import io.quorumwatch.cli.console.CommandFailure;
@@ -16,13 +17,17 @@ import picocli.CommandLine.Parameters;
 
 /** {@code explain}: why an incident is there, with the evidence for and against each cause, and what to do next. */
 @Command(
-        description = "Explain an incident: timeline, likely causes, evidence and next steps.",
+        description =
+                "Explain an incident: timeline, likely causes, evidence and next steps. Without one, answer the profile's questions.",
         exitCodeList = {
             ExitCode.OK_HELP,
-            "1:The agent is unreachable, or the incident was not found",
+            "1:The agent is unreachable, or the incident or cluster was not found",
             ExitCode.USAGE_HELP
         })
 final class ExplainCommand implements Callable<Integer> {
+
+    /** Each takes a request, and more would not fit on a screen. */
+    private static final int MAX_ANSWERED_CLUSTERS = 10;
 
     private final Console console;
 
@@ -58,17 +63,57 @@ final class ExplainCommand implements Callable<Integer> {
             }
         }
         if (!found && wanted != null) {
+            if (answer(wanted)) {
+                return ExitCode.OK;
+            }
+
             // In a fleet, an alert can carry an ID that another one has superseded.
             AgentAddress.Reply superseding = agent.get("/api/v1/incidents/" + AgentAddress.encode(wanted));
             if (!superseding.body().has("id")) {
                 throw CommandFailure.failed(
-                        "no incident matches '" + wanted + "'; known incidents: " + known(incidents));
+                        "no incident or cluster matches '" + wanted + "'; known incidents: " + known(incidents));
             }
             print(superseding.body());
         } else if (!found && !format.isJson()) {
             console.out().println("No open incidents.");
+            answerAll();
         }
         return ExitCode.OK;
+    }
+
+    /** Prints the answers of a cluster without an incident, and returns whether there is such a cluster. */
+    private boolean answer(String cluster) {
+        AgentAddress.Reply reply = AnswerText.request(agent, cluster);
+        if (reply.status() == 503) {
+            throw CommandFailure.failed(reply.error());
+        }
+        if (!reply.body().has("name")) {
+            return false;
+        }
+        if (format.isJson()) {
+            console.out().println(((ObjectNode) reply.body()).retain("name", "answers"));
+        } else {
+            printAnswers(cluster + " has no open incident.", reply.body());
+        }
+        return true;
+    }
+
+    private void answerAll() {
+        JsonNode clusters = agent.get("/api/v1/clusters").body().path("clusters");
+        if (clusters.size() > MAX_ANSWERED_CLUSTERS) {
+            console.out().println("For the answers of one cluster, run: quorumwatch explain CLUSTER");
+            return;
+        }
+        for (JsonNode cluster : clusters) {
+            String name = cluster.path("name").asText();
+            console.out().println();
+            printAnswers(name, AnswerText.request(agent, name).body());
+        }
+    }
+
+    private void printAnswers(String heading, JsonNode details) {
+        console.out().println(heading);
+        AnswerText.lines(details, Colour.ofProcess()).forEach(console.styledOut()::println);
     }
 
     private static boolean open(JsonNode incident) {

@@ -28,6 +28,7 @@ record IncidentText(PrintWriter out, Colour colour) {
         if (findings.standing().stream().anyMatch(IncidentText::isFlapping)) {
             out.println("    flapping: the incident stays open until the cluster has been stable");
         }
+        acknowledgement(incident).ifPresent(text -> out.println("    " + text));
         out.println("    cause: " + called(cause) + (isUnknown(cause) ? "" : " (" + likelihood(cause) + ")"));
         out.println("    next:  " + step(cause));
         if (!findings.over().isEmpty()) {
@@ -53,6 +54,7 @@ record IncidentText(PrintWriter out, Colour colour) {
         if (impact.isTextual()) {
             out.println("  impact    " + impact.asText());
         }
+        acknowledgement(incident).ifPresent(text -> out.println("  " + text));
         JsonNode resolved = incident.path("resolved_at");
         out.println("  opened    " + incident.path("opened_at").asText()
                 + (resolved.isNull() ? ", still open" : ", resolved " + resolved.asText())
@@ -161,5 +163,16 @@ record IncidentText(PrintWriter out, Colour colour) {
                         ? likelihood
                         : cause.path("proven").asBoolean() ? "proven" : "not proven, " + likelihood)
                 + (cause.path("recovered").asBoolean() ? ", recovered" : "");
+    }
+
+    private static Optional<String> acknowledgement(JsonNode incident) {
+        JsonNode given = incident.path("acknowledgement");
+        if (!given.isObject()) {
+            return Optional.empty();
+        }
+        String author = given.path("author").asText("");
+        String note = given.path("note").asText("");
+        return Optional.of("acknowledged" + (author.isEmpty() ? "" : " by " + author) + " at "
+                + given.path("at").asText() + (note.isEmpty() ? "" : ": " + note));
     }
 }

@@ -1,6 +1,7 @@
 package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.UnknownReason;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * {@code status}: how the clusters are, once or again and again. Asks a running agent, or with {@code --config} watches by itself for as
@@ -61,6 +63,12 @@ final class StatusCommand implements Callable<Integer> {
 
     private final Console console;
     private final Supplier<ConfigVocabulary> vocabulary;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "CLUSTER",
+            description = "Show only this cluster, with the answers to its profile's questions")
+    private @Nullable String selected;
 
     @Mixin
     private AgentAddress agent = new AgentAddress();
@@ -96,8 +104,13 @@ final class StatusCommand implements Callable<Integer> {
                     "--watch requires a running agent; start one with: quorumwatch run --config FILE");
         }
         AgentConfig loaded = ConfigLoader.load(config, vocabulary.get());
-        List<String> clusters =
-                loaded.clusters().stream().map(ClusterConfig::name).toList();
+        List<String> clusters = loaded.clusters().stream()
+                .map(ClusterConfig::name)
+                .filter(this::isSelected)
+                .toList();
+        if (selected != null && clusters.isEmpty()) {
+            throw CommandFailure.usage("the configuration has no cluster named '" + selected + "'");
+        }
         // What would be logged is what is reported.
         Logging.withoutEvents();
         return new BriefWatch(loaded, BriefWatch.LONG_ENOUGH).report(brief -> reportBriefly(brief, clusters));
@@ -126,9 +139,11 @@ final class StatusCommand implements Callable<Integer> {
         JsonNode health;
         JsonNode incidents;
         JsonNode clusters;
-
+        JsonNode details;
         try {
-            AgentAddress.Reply reply = asked.get("/health");
+            details = details(asked);
+            AgentAddress.Reply reply =
+                    asked.get(selected == null ? "/health" : "/health/" + AgentAddress.encode(selected));
             health = reply.body();
             if (!health.path("status").isTextual() || !health.path("components").isObject()) {
                 throw asked.noAgent("/health", reply.status());
@@ -151,14 +166,47 @@ final class StatusCommand implements Callable<Integer> {
             if (!maintenance.path("windows").isEmpty()) {
                 ((ObjectNode) health).set("maintenance", maintenance.path("windows"));
             }
+            if (details.has("answers")) {
+                ((ObjectNode) health).set("answers", details.path("answers"));
+            }
             console.out().println(health);
         } else {
-            text(TerminalText.escape(health), TerminalText.escape(incidents), TerminalText.escape(clusters));
+            text(
+                    TerminalText.escape(health),
+                    TerminalText.escape(select(incidents, "watched")),
+                    TerminalText.escape(select(clusters, "name")));
+            if (selected != null) {
+                console.styledOut().println();
+                AnswerText.lines(details, Colour.ofProcess()).forEach(console.styledOut()::println);
+            }
             MaintenanceText.lines(maintenance).forEach(line -> console.out().println("  MAINTENANCE  " + line));
             FleetText.lines(optional(asked, "/api/v1/fleet"))
                     .forEach(line -> console.out().println("  FLEET  " + line));
         }
         return console.out().checkError() ? UNKNOWN : code(health);
+    }
+
+    private JsonNode details(AgentAddress asked) {
+        if (selected == null) {
+            return MissingNode.getInstance();
+        }
+        AgentAddress.Reply reply = AnswerText.request(asked, selected);
+        if (reply.status() == 404) {
+            throw CommandFailure.failed("no cluster is named '" + selected + "'; quorumwatch status lists them");
+        }
+        return reply.body();
+    }
+
+    private boolean isSelected(String cluster) {
+        return selected == null || selected.equals(cluster);
+    }
+
+    private JsonNode select(JsonNode list, String nameField) {
+        return JsonNodeFactory.instance
+                .arrayNode()
+                .addAll(list.valueStream()
+                        .filter(each -> isSelected(each.path(nameField).asText()))
+                        .toList());
     }
 
     /** A failure must not change the exit code: a proxy may expose only some paths. */

@@ -122,6 +122,9 @@ final class ClusterReader {
             if (accessValid && parameters.number("secure-client-port", 0) == 0 && parameters.grpcPort() == 0) {
                 checkTls(section.find("tls", "tls-config"), members);
             }
+            if (members.size() == items.size()) {
+                ParametersReader.checkMembers(parameterSection, parameters, members);
+            }
             if (profile != null) {
                 checkCommittee(parameterSection, parameters, vocabulary.voters(profile), members);
             }

@@ -50,7 +50,9 @@ public interface ConfigVocabulary {
         NUMBER,
         NUMBERS,
         TEXT,
-        CLUSTER
+        CLUSTER,
+        /** A time for each member, by its name. */
+        TIMES
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quorumwatch.config;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -59,5 +60,12 @@ public record Parameters(Map<String, Object> values) {
     /** The text, or null when it is absent. */
     public @Nullable String text(String name) {
         return (String) values.get(name);
+    }
+
+    /** The member's entry in a parameter of the type {@code times}, or null. */
+    public @Nullable Instant time(String name, String member) {
+        return values.get(name) instanceof Map<?, ?> times && times.get(member) instanceof String time
+                ? Instant.parse(time)
+                : null;
     }
 }

@@ -3,6 +3,8 @@ package io.quorumwatch.config;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,8 +59,42 @@ final class ParametersReader {
                         .map(item -> item.wholeNumber(1, Long.MAX_VALUE))
                         .filter(Objects::nonNull)
                         .toList();
+            case TIMES -> times(setting.section("{server-1: 2027-01-15T22:00:00Z}"));
             case TEXT, CLUSTER -> name.equals("postgres-sslmode") ? setting.oneOf(SSL_MODES) : setting.text();
         };
+    }
+
+    /** The times stay text, so that recordings and fleets can pass them on like any other parameter. */
+    private static Map<String, String> times(Section section) {
+        Map<String, String> times = new TreeMap<>();
+        for (String member : section.keys()) {
+            Setting setting = Objects.requireNonNull(section.find(member));
+            String text = setting.characters();
+            Instant time = text.matches("\\d{10}") ? Instant.ofEpochSecond(Long.parseLong(text)) : TimeText.parse(text);
+            if (time == null) {
+                setting.refuse("Unix seconds, or " + TimeText.ALLOWED);
+            } else {
+                times.put(member, time.toString());
+            }
+        }
+        return Collections.unmodifiableMap(times);
+    }
+
+    /** A time for a misspelt member would never raise its alert. */
+    static void checkMembers(Section section, Parameters parameters, List<MemberConfig> members) {
+        List<String> names = members.stream().map(MemberConfig::name).toList();
+        parameters.values().forEach((key, value) -> {
+            if (value instanceof Map<?, ?> byMember) {
+                Setting setting = Objects.requireNonNull(section.find(key));
+                byMember.keySet().stream()
+                        .map(String::valueOf)
+                        .filter(name -> !names.contains(name))
+                        .forEach(name -> setting.refuseKey(
+                                "unknown member " + OneLine.quoted(name),
+                                "names of this cluster's members",
+                                NearestWord.of(name, names)));
+            }
+        });
     }
 
     /** Names that mean the same in every profile that has rounds; a profile without them never fails here. */

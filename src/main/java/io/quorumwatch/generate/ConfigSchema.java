@@ -62,6 +62,7 @@ public final class ConfigSchema {
                 case DURATION -> "duration";
                 case NUMBER -> "integer";
                 case NUMBERS -> "integers";
+                case TIMES -> "times";
                 case TEXT, CLUSTER -> "text";
             };
             Object value = terms.defaults().get(name);

@@ -3,6 +3,7 @@ package io.quorumwatch.generate;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Question;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.source.scrape.PageFormat;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ record Panel(
             @Nullable Signal signal,
             @Nullable Condition condition,
             @Nullable PageFormat format,
+            @Nullable String figure,
             boolean elections) {
 
         boolean metBy(Profile profile) {
@@ -47,6 +49,10 @@ record Panel(
                             || profile.groupSignals().containsKey(signal))
                     && (condition == null || profile.catalogue().enables(condition))
                     && (format == null || profile.format() == format)
+                    && (figure == null
+                            || Question.of(profile.catalogue()).stream()
+                                    .flatMap(Question::ownValues)
+                                    .anyMatch(figure::equals))
                     && (!elections || !profile.electoralRoles().isEmpty());
         }
     }

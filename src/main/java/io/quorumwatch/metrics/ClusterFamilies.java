@@ -43,6 +43,10 @@ final class ClusterFamilies {
                 MetricNames.SERVICE_SECONDS,
                 (samples, cluster, now) -> cluster.serviceSeconds(now)
                         .forEach((state, seconds) -> samples.add(seconds, cluster.name(), state)));
+        FAMILIES.put(MetricNames.ANSWER, AnswerFamilies::states);
+        FAMILIES.put(MetricNames.ANSWER_FIGURE, AnswerFamilies::figures);
+        FAMILIES.put(MetricNames.MEMBER_ELECTOR, signal(Signal.ELECTOR));
+        FAMILIES.put(MetricNames.CLIENTS_REGISTERED, signal(Signal.CLIENTS_REGISTERED));
         FAMILIES.put(MetricNames.MEMBER_UP, ClusterFamilies::memberUp);
         FAMILIES.put(MetricNames.MEMBER_SERVING, ClusterFamilies::memberServing);
         FAMILIES.put(MetricNames.MEMBER_ROLE, ClusterFamilies::memberRole);
@@ -66,7 +70,7 @@ final class ClusterFamilies {
         FAMILIES.put(MetricNames.ROUND_AGE, ClusterFamilies::roundAge);
         FAMILIES.put(MetricNames.ROUND_INTERVAL, ClusterFamilies::roundInterval);
         FAMILIES.put(MetricNames.ROUND_PARTICIPANTS, figure(Condition.ROUND_STALL.key(), Figures.PARTICIPANTS));
-        FAMILIES.put(MetricNames.ATTESTATION_EXPIRY, signal(Signal.ATTESTATION_EXPIRY));
+        FAMILIES.put(MetricNames.ATTESTATION_EXPIRY, ClusterFamilies::attestationExpiry);
         FAMILIES.put(MetricNames.CERTIFICATE_EXPIRY, ClusterFamilies::certificateExpiry);
         FAMILIES.put(MetricNames.BACKUP_AGE, ClusterFamilies::backupAge);
         FAMILIES.put(MetricNames.CHAIN_HEAD_AGE, signal(Signal.HEAD_AGE));
@@ -161,6 +165,19 @@ final class ClusterFamilies {
     private static void certificateExpiry(FamilySamples samples, ClusterMeters cluster, Instant now) {
         cluster.certificateExpiries()
                 .forEach((member, expiry) -> samples.add(expiry.getEpochSecond(), cluster.name(), member));
+    }
+
+    /** An expiry from the configuration is only in the verdict. */
+    private static void attestationExpiry(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        for (MemberReading reading : cluster.readings(now)) {
+            Verdict verdict = cluster.verdict(Condition.ATTESTATION_EXPIRING.key(), reading.member(), now);
+            Instant evaluated = verdict == null ? null : verdict.time("expires_at");
+            if (reading.signals().has(Signal.ATTESTATION_EXPIRY)) {
+                samples.add(reading.signals().get(Signal.ATTESTATION_EXPIRY), cluster.name(), reading.member());
+            } else if (reading.seen() && evaluated != null) {
+                samples.add(evaluated.getEpochSecond(), cluster.name(), reading.member());
+            }
+        }
     }
 
     private static void memberRole(FamilySamples samples, ClusterMeters cluster, Instant now) {

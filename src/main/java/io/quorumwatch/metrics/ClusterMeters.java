@@ -56,6 +56,7 @@ final class ClusterMeters {
     final Map<String, Instant> writeCheckedAt = new HashMap<>();
 
     private MeteredCluster cluster;
+    private @Nullable ClusterSnapshot snapshot;
     private @Nullable ClusterState state;
     private final ServiceTime serviceTime = new ServiceTime();
     private ServiceTimeline timeline = ServiceTimeline.EMPTY;
@@ -131,7 +132,7 @@ final class ClusterMeters {
 
     /** Reads the aggregator's current state, for the collection that follows. */
     void refresh(ClusterSnapshots clusters) {
-        ClusterSnapshot snapshot = clusters.cluster(name());
+        snapshot = clusters.cluster(name());
         state = snapshot == null ? null : snapshot.state();
         table = clusters.verdicts(name());
     }
@@ -150,6 +151,11 @@ final class ClusterMeters {
     /** Empty for the agent itself. */
     Optional<String> profile() {
         return Optional.ofNullable(state).map(known -> known.plan().cluster().profile());
+    }
+
+    /** Empty for the agent itself. */
+    Optional<ClusterSnapshot> snapshot() {
+        return Optional.ofNullable(snapshot);
     }
 
     void bytesRead(long more) {

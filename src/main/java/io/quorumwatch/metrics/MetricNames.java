@@ -53,6 +53,19 @@ public enum MetricNames {
             "Time that the cluster has spent in each state: serving, not-serving or unknown.",
             "watched",
             "state"),
+    ANSWER(
+            Type.GAUGE,
+            "answer",
+            "Current answer to a question of the profile: yes, warning, no or unknown; always 1.",
+            "watched",
+            "question",
+            "state"),
+    ANSWER_FIGURE(
+            Type.GAUGE,
+            "answer_figure",
+            "Value of a signal, rule or parameter that an answer shows. Durations are in seconds.",
+            "watched",
+            "figure"),
     MEMBER_UP(
             Type.GAUGE, "member_up", "1 if the last scrape of the member succeeded, otherwise 0.", "watched", "member"),
     MEMBER_SERVING(
@@ -68,6 +81,12 @@ public enum MetricNames {
             "watched",
             "member",
             "role"),
+    MEMBER_ELECTOR(
+            Type.GAUGE,
+            "member_elector",
+            "1 if the member runs the elections for its cluster, otherwise 0.",
+            "watched",
+            "member"),
     LEADERS(Type.GAUGE, "leaders", "Number of leaders in the latest scrapes. Absent when unknown.", "watched"),
     LEADER_CHANGES(
             Type.COUNTER,
@@ -127,6 +146,7 @@ public enum MetricNames {
             "Time between finalized rounds. Rounds observed together are recorded at their mean interval.",
             "watched"),
     ROUND_PARTICIPANTS(Type.GAUGE, "round_participants", "Participants of the last finalized round.", "watched"),
+    CLIENTS_REGISTERED(Type.GAUGE, "clients_registered", "Size of the member's client registry.", "watched", "member"),
     ATTESTATION_EXPIRY(
             Type.GAUGE,
             "attestation_expiry_timestamp_seconds",

@@ -8,6 +8,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.OwnInstance;
@@ -46,6 +47,7 @@ public final class Replay {
     private final boolean readsLogs;
     private Consumer<? super MemberReading> readings = reading -> {};
     private Consumer<? super ClusterState> states = state -> {};
+    private Consumer<? super ClusterSnapshot> snapshots = snapshot -> {};
     private Consumer<? super String> remarks = remark -> {};
     private @Nullable Consumer<? super HealthChange> health;
     private @Nullable Consumer<? super AdviceChange> advice;
@@ -140,6 +142,11 @@ public final class Replay {
     /** Also reports the cluster's state after each reading. */
     public void showStates(Consumer<? super ClusterState> consumer) {
         states = consumer;
+    }
+
+    /** Also reports the cluster's state with its verdicts after each reading. */
+    public void showSnapshots(Consumer<? super ClusterSnapshot> consumer) {
+        snapshots = consumer;
     }
 
     /** Also shows what each look says. */
@@ -295,6 +302,7 @@ public final class Replay {
                 readings.accept(reading);
                 agent.accept(reading);
                 states.accept(agent.state(cluster.name()));
+                snapshots.accept(agent.snapshot(cluster.name()));
             }
         }
         return isKnown;

@@ -32,8 +32,9 @@ final class ClusterJson {
     private ClusterJson() {}
 
     /** One cluster with everything that is known about it. */
-    static Map<String, Object> whole(ClusterSnapshot cluster, Map<String, Object> overviewEntry) {
+    static Map<String, Object> whole(ClusterSnapshot cluster, Map<String, Object> overviewEntry, Instant now) {
         Map<String, Object> json = new TreeMap<>(overviewEntry);
+        json.putAll(AnswersJson.of(cluster, now));
         WatchPlan plan = cluster.state().plan();
         Map<String, Object> terms = new TreeMap<>();
         TERMS.forEach(term -> terms.put(term, plan.catalogue().term(term)));

@@ -33,7 +33,8 @@ final class LocalClusters {
             return Future.failedFuture("this agent does not watch the cluster");
         }
         return switch (request.part()) {
-            case STATE -> ok(request, () -> ClusterJson.whole(cluster, directory.entry(cluster, clock.wall())));
+            case STATE ->
+                ok(request, () -> ClusterJson.whole(cluster, directory.entry(cluster, clock.wall()), clock.wall()));
             case ROUNDS -> ok(request, () -> ClusterJson.history(cluster));
             case CHARTS -> ok(request, () -> ChartsJson.of(sources.history(), cluster, clock.wall()));
             case MESSAGES -> ApiWorker.of(vertx).build(() -> details.messages(cluster, request.query()));

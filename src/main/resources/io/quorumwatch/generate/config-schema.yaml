@@ -11,6 +11,7 @@ texts: {list-of: text}
 variable: {type: string, pattern: '\$\{'}
 integer: {type: [integer, string], pattern: '^-?[0-9]+$|\$\{', patternErrorMessage: "Expected a whole number."}
 integers: {list-of: integer}
+times: {type: [object, "null"], additionalProperties: {type: [string, integer]}}
 duration:
   type: string
   pattern: '^([0-9]+(\.[0-9]+)?(ms|[smhdwy]))+$|\$\{'

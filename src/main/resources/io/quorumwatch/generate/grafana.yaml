@@ -66,3 +66,14 @@ values:
     - id: organize
       options:
         excludeByName: {Time: true, __name__: true, job: true}
+
+# A row for each cluster and a column for each member, coloured by the panel's `states`.
+grid:
+  type: table
+  defaults:
+    custom: {cellOptions: {type: color-text}}
+    color: {mode: fixed, fixedColor: text}
+  options: {showHeader: true}
+  transformations:
+    - id: groupingToMatrix
+      options: {rowField: watched, columnField: member, valueField: Value, emptyValue: "null"}

@@ -5,6 +5,45 @@
 
 # All clusters. Where several agents watch a cluster, these show the worst trusted value.
 overview:
+  - title: Round rate by instance
+    concern: ROUND
+    needs: {condition: ROUND_STALL}
+    style: lines
+    unit: opm
+    wide: true
+    queries:
+      - expr: 60 * max by (watched) trusted<rate(quorumwatch_rounds_finalized_total[$__rate_interval])>
+        legend: "{{watched}}"
+  - title: Leader grid
+    concern: LEADER
+    needs: {elections: true}
+    style: grid
+    states: {follower: green, leader: blue, no role: red}
+    wide: true
+    empty: "-"
+    queries:
+      - expr: >-
+          max by (watched, member) trusted<quorumwatch_member_role{role='leader'} or 2 *
+          quorumwatch_member_role{role!~'leader|follower'}>
+  # The gauge keeps its value during a stall, which must show as a gap.
+  - title: Participants per instance
+    concern: ROUND
+    needs: {condition: ROUND_STALL}
+    style: heatmap
+    wide: true
+    queries:
+      - expr: >-
+          min by (watched) trusted<quorumwatch_round_participants unless on (job, instance, watched)
+          quorumwatch_condition_firing{condition='round-stall'} == 1>
+        legend: "{{watched}}"
+  - title: Registered clients by instance
+    concern: DISCOVERY
+    needs: {signal: CLIENTS_REGISTERED}
+    style: counts
+    wide: true
+    queries:
+      - expr: min by (watched) trusted<quorumwatch_clients_registered>
+        legend: "{{watched}}"
   - title: Health
     style: states
     states: {ready: green, affected: yellow, not ready: red}
@@ -72,20 +111,19 @@ overview:
     queries:
       - expr: min by (watched) trusted<quorumwatch_failure_tolerance>
         legend: "{{watched}}"
-  # The gauge keeps its value during a stall, which must show as a gap.
-  - title: Participants per instance
-    concern: ROUND
-    needs: {condition: ROUND_STALL}
-    style: heatmap
-    wide: true
-    queries:
-      - expr: >-
-          min by (watched) trusted<quorumwatch_round_participants unless on (job, instance, watched)
-          quorumwatch_condition_firing{condition='round-stall'} == 1>
-        legend: "{{watched}}"
 
 # One cluster: its members, its workload (rounds, node components or messages), then consensus and storage.
 cluster:
+  - title: Answers
+    style: states
+    states: {"yes": green, unknown: text, warning: yellow, "no": red}
+    wide: true
+    queries:
+      - expr: >-
+          max by (question) trusted<0 * quorumwatch_answer{watched=~'$watched', state='yes'} or 1 *
+          quorumwatch_answer{watched=~'$watched', state='unknown'} or 2 * quorumwatch_answer{watched=~'$watched', state='warning'} or 3 *
+          quorumwatch_answer{watched=~'$watched', state='no'}>
+        legend: "{{question}}"
   # The metric has a series for each role, of which one is 1. The query yields the position of that role in `states`.
   - title: Roles
     concern: LEADER
@@ -117,6 +155,61 @@ cluster:
     queries:
       - expr: max by (member) (quorumwatch_member_serving{watched=~'$watched'})
         legend: "{{member}}"
+  - title: Elector
+    concern: LEADER
+    needs: {signal: ELECTOR}
+    style: states
+    states: {other node: green, Elector: blue}
+    queries:
+      - expr: max by (member) (quorumwatch_member_elector{watched=~'$watched'})
+        legend: "{{member}}"
+  - title: Write path
+    concern: RAFT
+    needs: {figure: sync-path}
+    style: states
+    states: {quorum: green, synchronous: yellow}
+    queries:
+      - expr: max by (watched) trusted<quorumwatch_answer_figure{watched=~'$watched', figure='sync-path'}>
+        legend: writes
+  - title: Healthy and required Replicas
+    concern: RAFT
+    needs: {figure: last-write-replicas}
+    style: counts
+    queries:
+      - expr: max by (watched) trusted<quorumwatch_answer_figure{watched=~'$watched', figure='last-write-replicas'}>
+        legend: healthy at the last write
+      - expr: max by (watched) trusted<quorumwatch_answer_figure{watched=~'$watched', figure='required-receipts'}>
+        legend: required
+      - expr: max by (watched) trusted<quorumwatch_answer_figure{watched=~'$watched', figure='replication-streams'}>
+        legend: connected
+  - title: Where a write spends its time
+    concern: RAFT
+    needs: {figure: quorum-writes-slow}
+    style: lines
+    unit: s
+    empty: No recent writes
+    queries:
+      - expr: max by (watched) trusted<quorumwatch_answer_figure{watched=~'$watched', figure='quorum-writes-slow'}>
+        legend: write through Replicas
+      - expr: max by (watched) trusted<quorumwatch_answer_figure{watched=~'$watched', figure='sync-writes-late'}>
+        legend: write through object storage
+      - expr: max by (watched) trusted<quorumwatch_answer_figure{watched=~'$watched', figure='object-storage-slow'}>
+        legend: upload
+  - title: Age of the chunk buffer
+    concern: RAFT
+    needs: {figure: storage-delay}
+    style: lines
+    unit: s
+    queries:
+      - expr: max by (watched) trusted<quorumwatch_answer_figure{watched=~'$watched', figure='storage-delay'}>
+        legend: oldest record
+  - title: Revisions not compacted
+    concern: RAFT
+    needs: {figure: compaction-stopped}
+    style: counts
+    queries:
+      - expr: max by (watched) trusted<quorumwatch_answer_figure{watched=~'$watched', figure='compaction-stopped'}>
+        legend: revisions
   - title: Rounds per minute
     concern: ROUND
     needs: {condition: ROUND_STALL}

@@ -22,6 +22,19 @@ charts:
   messages-invalid: {title: Invalid messages, signal: messages-invalid}
   scan-delay: {title: Message scan delay, signal: messages-unread, unit: seconds}
   head-age: {title: Age of the latest block, signal: head-age, unit: seconds}
+questions:
+  scan:
+    ask: Is every block checked?
+    conditions: [messages-unread, blocks-unchecked]
+    figures: ["at most {seconds:messages-unread} behind"]
+  messages:
+    ask: Are all cross-chain messages valid?
+    conditions: [message-invalid, cross-safety-violated]
+    given: scan
+    also: [message-undeclared, message-unverified, safe-message-unverified, nodes-disagree]
+    figures: ["at most {messages-open} unsettled per chain"]
+headlines:
+  message-invalid.ended: "chain {chain-id} executed an invalid cross-chain message, and block {replaced-block} was replaced"
 group-signals:
   in-group: [&rpc {metrics: [rpc_answer], how: derived}]
   unready: [*rpc]
@@ -43,6 +56,9 @@ group-signals:
   messages-disputed: [*rpc]
   transactions-missing: [*rpc]
   finality-broken: [*rpc]
+  chain-id: [*rpc]
+  # Present once the chain has replaced the blocks of its latest invalid messages.
+  replaced-block: [{metrics: [rpc_answer], how: derived, by-one-member: true}]
   rate-limited: [*rpc]
   checkpoint-failing: [*rpc]
 limits:

@@ -17,6 +17,62 @@ charts:
   storage-delay: {title: Object storage delay, signal: storage-delay, unit: seconds}
   replicas: {title: Healthy Replicas, signal: healthy-replicas}
 
+questions:
+  members:
+    ask: Are all nodes healthy?
+    proof: members
+    conditions: [member-degraded]
+    also: [replica-data-gap, member-unstable, crash-loop, connections-failing, certificate-expiring]
+    figures: ["{members-serving} working"]
+  leader:
+    ask: Is there a Primary and an Elector?
+    proof: leader
+    conditions: [elector-absent, elector-multiple]
+    also: [leader-churn]
+    figures: ["Primary {who:leads}", "Elector {who:elector}"]
+  # The Primary counts healthy Replicas only when it writes, but its streams at all times.
+  replication:
+    ask: Are enough Replicas healthy?
+    given: service
+    conditions: [replicas-ineligible]
+    also: [member-degraded, member-lagging, replica-receipts-stale, replica-data-gap]
+    at-least: {replication-streams: required-receipts, last-write-replicas: required-receipts}
+    figures: ["{last-write-replicas} healthy at the last write", "{required-receipts} required", "{replication-streams} connected", "lag {lag}"]
+  write-path:
+    ask: Do writes take the configured path?
+    given: service
+    conditions: [quorum-writes-lost]
+    also: [quorum-rollbacks]
+    at-least: {quorum-writes: 1}
+    figures: ["quorum writes on {who:quorum-path}", "synchronous writes to object storage on {who:sync-path}"]
+    without-figures: needs a first write on this Primary
+  write-time:
+    ask: Are writes fast enough?
+    given: service
+    conditions: [quorum-writes-slow, sync-writes-late, commits-failing]
+    also: [client-requests-slow, object-storage-slow]
+    figures:
+      - "{seconds:quorum-writes-slow} through Replicas"
+      - "{seconds:sync-writes-late} through object storage"
+    without-figures: needs a recent write
+  storage:
+    ask: Does object storage keep up?
+    given: service
+    conditions: [object-storage-behind, object-storage-failing, flushes-failing]
+    also: [object-storage-slow, object-storage-lag, object-storage-reads-failing, chunk-buffer-pressure, snapshot-failing, snapshot-stale]
+    figures: ["an upload takes {seconds:object-storage-slow}", "{buffered-records} records buffered for {seconds:storage-delay}"]
+  compaction:
+    ask: Does compaction keep up?
+    given: service
+    conditions: [compaction-stopped, compaction-blocked, compaction-failing]
+    also: [compaction-slow]
+    figures: ["{compaction-stopped} revisions not compacted", "a run takes {seconds:compaction-slow}"]
+  phases:
+    ask: Are loading, draining and elections done?
+    conditions: [member-booting, lead-change-stuck, primary-elections-failing, leader-absent]
+    also: [catch-up-stuck, primary-election-slow]
+    figures: ["{who:changes-lead} starting or draining"]
+
 parameters:
   # How long the Elector waits for the previous Primary before it elects another.
   election-timeout: {type: duration, default: 5s}
@@ -108,6 +164,8 @@ group-signals:
   # The Primary's writes, including forwarded ones. Their duration includes the wait in its queue.
   sync-write-seconds: [{metrics: [netsy_primary_write_duration_seconds_sum], labels: {path: sync}, how: sum}, *zero]
   sync-writes: [{metrics: [netsy_primary_write_duration_seconds_count], labels: {path: sync}, how: sum}, *zero]
+  quorum-write-seconds: [{metrics: [netsy_primary_write_duration_seconds_sum], labels: &confirmed {path: quorum, result: success}, how: sum}, *zero]
+  timed-quorum-writes: [{metrics: [netsy_primary_write_duration_seconds_count], labels: *confirmed, how: sum}, *zero]
   sync-write-errors: [{metrics: [netsy_primary_write_transactions_total], labels: {path: sync, result: error}, how: sum}, *zero]
   write-errors: [{metrics: [netsy_primary_write_transactions_total], labels: {result: error}, how: sum}, *zero]
   flush-errors: [{metrics: [netsy_primary_chunk_buffer_flushes_total], labels: {result: error}, how: sum}, *zero]
@@ -119,6 +177,7 @@ group-signals:
   database-rebuilds: [{metrics: [netsy_local_db_rebuilds_total], how: sum}, *zero]
   compaction-seconds: [{metrics: [netsy_compaction_duration_seconds_sum], how: sum}, *zero]
   compactions: [{metrics: [netsy_compaction_duration_seconds_count], how: sum}, *zero]
+  compaction-revision: [{metrics: [netsy_compaction_revision]}]
   watches: [{metrics: [netsy_watches]}]
   watch-revision: [{metrics: [netsy_watch_min_revision]}]
   # Failed chunk writes since the last successful one.
@@ -135,6 +194,10 @@ group-signals:
   # Primary only.
   replication-streams: [{metrics: [netsy_primary_replication_streams], by-one-member: true}]
   healthy-replicas: [{metrics: [netsy_primary_healthy_replicas], by-one-member: true}]
+  # The same, but absent until the Primary has written.
+  last-write-replicas: [{metrics: [netsy_primary_healthy_replicas, netsy_primary_write_path], how: derived, by-one-member: true}]
+  quorum-path: [{metrics: [netsy_primary_write_path], labels: {path: quorum}, only-when-leading: true, by-one-member: true}]
+  sync-path: [{metrics: [netsy_primary_write_path], labels: {path: sync}, only-when-leading: true, by-one-member: true}]
   # Computed from quorum_config, because netsy_primary_required_receipts is 0 on the sync path.
   required-receipts: [{metrics: [netsy_info], how: derived}]
   stored-revision: [{metrics: [netsy_primary_object_storage_revision], by-one-member: true}]
@@ -253,6 +316,19 @@ rules:
     availability: not_ready
     summary: Writes miss their deadline because they wait for object storage
     description: The mean duration of a synchronous write, including its wait in the Primary's queue, is above {threshold} s.
+  # Half of the second for which the Primary waits for receipts.
+  quorum-writes-slow:
+    concern: raft
+    scope: leader
+    value: {ratio: [{rate: quorum-write-seconds, window: 1m}, {rate: timed-quorum-writes, window: 1m}]}
+    above: 500ms
+    for: 2m
+    worsened-by-restart: none
+    summary: Writes that wait for the Replicas are slow
+    description: The mean duration of a quorum write, including its wait in the Primary's queue, is above {threshold} s.
+    explains: [client-requests-slow]
+    remedy: Check the round trip from the Primary to each Replica, then the nodes' disk latency (`iostat -x 1 5`) and the write rate.
+    action: {inspect: [network, disk], of: all}
   commits-failing:
     concern: raft
     scope: leader
@@ -428,6 +504,18 @@ rules:
     worsened-by-restart: none
     summary: A watch on {member} is holding back compaction
     description: The oldest watch is more than {threshold} revisions behind the committed revision.
+  # A watch without a start revision counts as revision 0, and the Primary then skips every compaction.
+  compaction-stopped:
+    concern: raft
+    value: {difference: [commit-index, compaction-revision]}
+    above: 10000
+    when: [watches, {value: watch-revision, below: 1}, {value: {unchanged: compaction-revision}, above: 1m}]
+    for: 30m
+    worsened-by-restart: none
+    summary: A watch on {member} has stopped compaction
+    description: The node has a watch without a start revision, and more than {threshold} revisions are not compacted.
+    remedy: Make the clients that watch through {member} reconnect with a current start revision. Until then, check the free disk space of all nodes.
+    action: {repair: clients}
   snapshot-failing:
     concern: raft
     scope: leader

@@ -25,3 +25,16 @@ conditions:
   member-not-serving: {clear-after: 5s}
   no-serving-member: {clear-after: 5s}
   crash-loop: on
+
+questions:
+  leader:
+    ask: Is there one {term:leader}?
+    proof: leader
+    also: [leader-churn, split-brain-risk]
+    figures: ["{leader}"]
+  replication:
+    ask: Does replication keep up?
+    given: service
+    conditions: [member-lagging]
+    also: [partition, bond-missing, catch-up-stuck, commit-frozen, history-diverging]
+    figures: ["lag {lag}"]

@@ -11,6 +11,8 @@ parameters:
   min-participants: {type: number, default: 1}
   # Clients that were launched; unknown when absent.
   expected-clients: {type: number}
+  # When the ticket of each member expires, for members that do not export it.
+  ticket-expiry: {type: times}
   # The broadcast vector, B in the documents' traffic formulas.
   broadcast-bytes: {type: number, default: 16384}
 
@@ -23,6 +25,30 @@ charts:
   round-age: {title: Time since the last finalized round, computed: round-age, unit: seconds}
   round-interval: {title: Round duration, computed: round-interval, unit: seconds}
   participants: {title: Participants per round, computed: round-participants}
+  clients: {title: Registered clients, signal: clients-registered}
+
+questions:
+  replication: off
+  leader: off
+  service:
+    ask: Are rounds finalizing?
+    proof: rounds
+    conditions: [round-stall]
+    also: [round-slow]
+    figures: ["every {seconds:round-interval}", "the last {seconds:round-age} ago"]
+  members:
+    ask: Is the committee healthy?
+    proof: members
+    conditions: [leader-absent, leader-multiple, partition, bond-missing, member-lagging]
+    also: [rival-leader, leader-churn, bond-flapping, server-registry-incomplete, server-unwatched, attestation-expiring]
+    figures: ["{leader}", "{links} bonds", "lag {lag}", every server is needed]
+  clients:
+    ask: Do clients arrive?
+    given: service
+    conditions: [participants-zero, clients-missing]
+    also: [participants-low]
+    at-least: {clients-registered: min-participants, round-participants: 1}
+    figures: ["{clients-registered} registered", "{expected-clients} expected", "{round-participants} in the last round", "a round needs {min-participants}"]
 
 group-signals:
   # The documents spell it both ways. The Broadcasts collection has one entry for each round, but counts from the committee's
@@ -57,7 +83,7 @@ conditions:
   clients-missing: on
   server-registry-incomplete: {description: A server reports fewer registered servers than the committee has.}
   attestation-expiring:
-    blind-spot: "Export the expiry time of each ticket, for example as zipnet_attestation_expiry_timestamp_seconds."
+    blind-spot: "Set the current expiry of each ticket in the parameter ticket-expiry, or export it as zipnet_attestation_expiry_timestamp_seconds."
   resources-outside-baseline: on
   traffic-outside-baseline: on
   escalation: on
@@ -75,6 +101,13 @@ limits:
   participants-low-min-baseline: {default: 10}
 
 restarts: none
+
+remedies:
+  attestation-expiring.note:
+    - if: [detail.parameter]
+      brief: Then update ticket-expiry and reload the agent.
+      step: This time is from the parameter ticket-expiry. Once the ticket is renewed, update it and reload the agent.
+      action: {repair: agent}
 
 rules:
   participants-low:

@@ -12,6 +12,18 @@ java-rules: [io.quorumwatch.profile.zksync.AvailabilityRules]
 charts:
   sync-gap: {title: Blocks behind the head, signal: sync-gap}
   blocks: {title: Blocks per second, rate: commit-index}
+questions:
+  sync:
+    ask: Are the nodes in sync?
+    given: service
+    conditions: [sync-behind, data-diverged, main-node-unreachable]
+    also: [blocks-stopped, component-stalled, node-rolled-back]
+    figures: ["block {commit-index}", "at most {sync-behind} behind"]
+  settlement:
+    ask: Do batches settle on L1 in time?
+    given: service
+    conditions: [settlement-stopped, batches-uncommitted, batches-unproven, batches-unexecuted]
+    figures: ["batch {open-batch} open", "{committed-batch} committed", "{proven-batch} proven", "{executed-batch} executed"]
 group-signals:
   in-group: [&status {metrics: [health_status], how: derived}]
   leads: [*status]
@@ -34,6 +46,19 @@ group-signals:
   committed-batch: [{metrics: [health_detail], labels: {detail: last_committed_l1_batch}, how: max, by-one-member: true}]
   proven-batch: [{metrics: [health_detail], labels: {detail: last_proven_l1_batch}, how: max, by-one-member: true}]
   executed-batch: [{metrics: [health_detail], labels: {detail: last_executed_l1_batch}, how: max, by-one-member: true}]
+  # The main node's L1 transactions, by their creation time: nonces differ between its operator accounts.
+  l1-saved-at:
+    - {metrics: [health_nested_detail], labels: {component: eth_tx_aggregator, detail: last_saved_tx.created_at_timestamp}, by-one-member: true}
+  l1-settled-at:
+    - metrics: [health_nested_detail]
+      labels: {component: eth_tx_manager, detail: [last_mined_tx.created_at_timestamp, last_finalized_tx.created_at_timestamp]}
+      how: max
+      by-one-member: true
+    # The manager has no details until a transaction of this process is final.
+    - &none-settled {metrics: [health_status], labels: {component: eth_tx_manager}, how: zero-when-present, by-one-member: true}
+  l1-settled-block:
+    - {metrics: [health_detail], labels: {component: eth_tx_manager, detail: finalized_block}, by-one-member: true}
+    - *none-settled
   # Newer releases have no connection_pool component, which is no blind spot.
   pool-size:
     - {metrics: [health_detail], labels: {component: connection_pool, detail: pool_size}}
@@ -161,6 +186,21 @@ rules:
     summary: "{member} sees proven batches that are not executed on L1"
     description: "Proven batches are waiting, and the last executed batch does not advance. Withdrawals cannot be finalized."
     blind-spot: *no-batches
+  # The manager updates its L1 block only when one of its transactions becomes final.
+  settlement-stopped:
+    value: {difference: [l1-saved-at, l1-settled-at]}
+    above: 0
+    when: [{value: {rate: l1-settled-block, window: 1m}, below: 0.001}]
+    roles: [main]
+    for: {warning: 1h, clear-after: 30s}
+    keep-firing: true
+    worsened-by-restart: none
+    summary: "{member} has stopped settling on L1"
+    description: "It has created L1 transactions, and none of them becomes final."
+    explains: [batches-uncommitted, batches-unproven, batches-unexecuted]
+    remedy: "Check the L1 balance of the operator accounts of {member}, then its L1 endpoint, and search its log for eth_tx_manager."
+    action: {inspect: [upstream, log]}
+    blind-spot: "The main node must run eth_tx_aggregator and eth_tx_manager, and have created an L1 transaction since it started."
   connection-pool-full:
     value: {ratio: [pool-size, pool-limit]}
     above: 0.99

@@ -366,7 +366,7 @@ paths:
   /api/v1/history:
     get:
       tags: [clusters]
-      summary: Status of every cluster over the last 24 hours
+      summary: Status and availability of every cluster
       parameters:
         - {$ref: "#/components/parameters/pretty"}
       responses:
@@ -392,6 +392,12 @@ paths:
                         ready_seconds: {type: integer}
                         affected_seconds: {type: integer}
                         not_ready_seconds: {type: integer}
+                        availability:
+                          type: object
+                          description: How the windows 24h and 30d divide. Time before monitoring began is unseen.
+                          additionalProperties:
+                            type: object
+                            properties: {serving_seconds: {type: integer}, down_seconds: {type: integer}, unseen_seconds: {type: integer}}
         "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/clusters/{cluster}/charts:
     get:
@@ -1129,6 +1135,7 @@ components:
           description: Number of conditions in each state.
           type: object
           properties: {firing: {type: integer}, pending: {type: integer}, unknown: {type: integer}}
+        labels: {type: object, additionalProperties: {type: string}, description: Its configured labels.}
         votes: {type: integer, description: Expected number of voters; 0 for systems without consensus.}
         unwatched_voters: {type: integer, description: Listed voters that are not configured.}
         removed: {type: array, items: {type: string}, description: Configured members that the cluster no longer lists.}
@@ -1184,6 +1191,26 @@ components:
         agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
         incident: {$ref: "#/components/schemas/IncidentSummary"}
         maintenance: {type: array, items: {$ref: "#/components/schemas/Window"}}
+        labels: {type: object, additionalProperties: {type: string}, description: Its configured labels.}
+        answers:
+          type: array
+          description: The answers to the profile's questions, in its order.
+          items:
+            type: object
+            required: [key, question, state, figure, reasons, conditions]
+            properties:
+              key: {type: string}
+              question: {type: string}
+              state: {type: string, enum: ["yes", warning, "no", unknown]}
+              figure: {type: string, description: The current values as text; may be empty.}
+              reasons: {type: array, items: {type: string}, description: "What is wrong, or what an answer needs."}
+              conditions: {type: array, items: {type: string}, description: The conditions behind it.}
+        passing_conditions: {type: array, items: {type: string}, description: The conditions that are known to be false for all their subjects.}
+        passing_client_checks:
+          type: array
+          items:
+            type: object
+            properties: {member: {type: string}, kind: {type: string, enum: [connect, read, write]}, seconds: {type: number}}
         terms: {type: object, additionalProperties: {type: string}, description: The system's own names for terms such as leader.}
     Member:
       type: object

@@ -129,4 +129,14 @@ class ExplainCommandTest {
         assertThat(ended.code()).isEqualTo(1);
         assertThat(ended.errLines()).singleElement().asString().contains("cannot reach the agent");
     }
+
+    @Test
+    void showsWhoAcknowledgedTheIncident() {
+        JsonObject incident = new JsonObject(AgentAnswers.OPEN)
+                .put("acknowledgement", JsonObject.of("at", "2026-05-01T12:02:00Z", "author", "kim", "note", "on it"));
+        agent.says("/api/v1/incidents", 200, "{\"incidents\":[" + incident + "]}");
+
+        assertThat(cli.run("explain", "--url", agent.url()).outLines())
+                .contains("  acknowledged by kim at 2026-05-01T12:02:00Z: on it");
+    }
 }

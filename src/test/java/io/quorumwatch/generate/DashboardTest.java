@@ -24,10 +24,10 @@ class DashboardTest {
 
     @ParameterizedTest
     @CsvSource({
-        "etcd, raft_lag fsync database_size, _round attestation chain_ node_component",
+        "etcd, raft_lag fsync database_size, _round attestation chain_ node_component answer_figure",
         "zipnet, rounds_finalized round_participants, fsync database chain_",
         "mosaik, leaders bonds, _round attestation database",
-        "netsy, leaders raft_lag, fsync database _round",
+        "netsy, leaders raft_lag member_elector sync-path required-receipts quorum-writes-slow, fsync database _round",
         "zksync, node_component, bonds raft_lag chain_",
         "interop, messages_total messages_invalid, member_role leaders bonds node_component"
     })
@@ -72,6 +72,15 @@ class DashboardTest {
                     assertThat(panel.at("/targets/0/legendFormat").asText()).isEqualTo("{{watched}}");
                     assertThat(panel.at("/options/calculate").asText()).isEqualTo("false");
                 });
+    }
+
+    @Test
+    void theRoundRateAndTheLeaderGridOfAllInstancesComeFirst() {
+        List<JsonNode> first = dashboard.findParents("targets").subList(0, 2);
+        assertThat(first)
+                .extracting(panel -> panel.path("title").asText())
+                .containsExactly("Round rate by instance", "Leader grid");
+        assertThat(first).asString().doesNotContain("$watched");
     }
 
     @Test

@@ -271,7 +271,7 @@ class ReferenceTablesTest {
     @Test
     void theManualNamesEveryKeyThatAProfileParserAccepts() throws IOException {
         Set<String> named = new HashSet<>();
-        for (String page : List.of("profiles", "json-profiles", "runbooks", "restart", "web-ui")) {
+        for (String page : List.of("profiles", "json-profiles", "runbooks", "restart", "web-ui", "questions")) {
             matches("`+([^`]+)`+", Files.readString(Path.of("src/docs", page + ".md")))
                     .flatMap(code -> matches("([a-z-]+)", code))
                     .forEach(named::add);

@@ -19,6 +19,7 @@ import io.quorumwatch.health.Saying;
 import io.quorumwatch.source.logs.LogIntake;
 import io.quorumwatch.source.logs.PushRelay;
 import io.quorumwatch.state.MemberReadiness;
+import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
@@ -180,6 +181,29 @@ class FleetRoutesVertxTest {
         assertThat(cli("status").out())
                 .contains("    aggregator may not be serving")
                 .doesNotContain("server-2 may");
+    }
+
+    @Test
+    void answersComeFromTheOwnerAndEndWithIt() throws Exception {
+        assertThat(c.json(CLUSTER).getJsonArray("answers"))
+                .isNotNull()
+                .isEqualTo(a.json(CLUSTER).getJsonArray("answers"));
+        assertThat(cli("explain acme").out()).startsWith("acme has no open incident.");
+        watchedBy();
+        assertThat(cli("status acme").out()).contains("No answers: no agent that watches this cluster is available");
+    }
+
+    @Test
+    void theTimelineComesFromTheOwnerUnlessItIsOfAnOlderRelease() {
+        ShownTimelines timelines =
+                new ShownTimelines(c.clusters, new FleetSources(network.join("d"), () -> view, Map::of));
+        assertThat(timelines.at(Site.START)).hasEntrySatisfying("acme", recent -> {
+            assertThat(recent.agent()).isEqualTo("a");
+            assertThat(recent.starts()).containsEntry(Site.START.getEpochSecond(), ServiceTimeline.Kind.SERVING);
+        });
+        summary.remove(ShownTimelines.FIELD);
+        watchedBy(watcher("a", false));
+        assertThat(timelines.at(Site.START)).isEmpty();
     }
 
     @Test

@@ -53,7 +53,7 @@ public final class AgentAddress {
     private @Nullable HttpClient client;
 
     /** This agent and no other. */
-    static AgentAddress of(URI url) {
+    public static AgentAddress of(URI url) {
         AgentAddress address = new AgentAddress();
         address.url = url.toString();
         return address;

@@ -23,9 +23,9 @@ public final class Colour {
     public String of(String word) {
         String shown = word.toUpperCase(Locale.ROOT).replace('_', ' ');
         return switch (word) {
-            case "critical", "page", "not_ready", "panicked", "shut_down" -> with("\u001b[31m", shown);
+            case "critical", "page", "not_ready", "panicked", "shut_down", "no" -> with("\u001b[31m", shown);
             case "warning", "affected", "shutting_down" -> with("\u001b[33m", shown);
-            case "ready", "ok" -> with("\u001b[32m", shown);
+            case "ready", "ok", "yes" -> with("\u001b[32m", shown);
             default -> shown;
         };
     }

@@ -2,13 +2,17 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ConditionText;
 import io.quorumwatch.catalogue.Texts;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
+import io.quorumwatch.state.ObservedMember;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** States a cause as part of a sentence, such as "etcd-1 and etcd-2 have stopped". A cause without a template uses its summary. */
@@ -36,6 +40,10 @@ final class Headlines {
         if (cause.equals(Cause.UNKNOWN)) {
             return null;
         }
+        String ending = phase == Phase.ENDED ? ending(file, cause, subjects) : "";
+        if (!ending.isEmpty()) {
+            return ending;
+        }
         String template = templates.get(
                 subjects.isEmpty() && templates.containsKey(cause + ".cluster") ? cause + ".cluster" : cause);
         if (template == null || (subjects.isEmpty() && template.contains(SUBJECTS))) {
@@ -54,6 +62,25 @@ final class Headlines {
             text += aboutSubjects ? inPresent(since, plural) : ", and recovery is not complete";
         }
         return file.plan().text().render(text, null).replace(SUBJECTS, Prose.list(subjects));
+    }
+
+    /** How the fault ended, from the template {@code CAUSE.ended}; empty unless every subject has the signals that it names. */
+    private String ending(CaseFile file, String cause, List<String> subjects) {
+        Set<String> clauses = new LinkedHashSet<>();
+        for (String subject : subjects) {
+            ObservedMember member = file.state().member(subject);
+            String clause = file.plan().text().render(templates.getOrDefault(cause + ".ended", ""), subject);
+            for (String signal : ConditionText.placeholders(clause)) {
+                if (member == null || !member.signals().has(signal)) {
+                    return "";
+                }
+                clause = clause.replace(
+                        "{" + signal + "}",
+                        Long.toString(Math.round(member.signals().get(signal))));
+            }
+            clauses.add(clause);
+        }
+        return String.join("; ", clauses);
     }
 
     private static String inPresent(String template, boolean plural) {

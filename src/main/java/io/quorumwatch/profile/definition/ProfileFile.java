@@ -3,6 +3,7 @@ package io.quorumwatch.profile.definition;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Chart;
 import io.quorumwatch.catalogue.ProfileNode;
+import io.quorumwatch.catalogue.Question;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
@@ -44,6 +45,7 @@ public final class ProfileFile {
         Catalogue catalogue = new CatalogueParser(layers, roles.all(), roles.inGroup()).parse();
         Diagnoses.validate(catalogue);
         List<Chart> unusedCharts = Chart.of(catalogue);
+        List<Question> unusedQuestions = Question.of(catalogue);
         RestartPolicy unusedPolicy = RestartPolicy.of(catalogue);
         catalogue.runbook().forEach(file -> RestartPolicy.validateRoles(file, roles.all()));
         RequestParser requests = new RequestParser(layers);
@@ -149,6 +151,7 @@ public final class ProfileFile {
             case DURATION -> value.duration();
             case NUMBER -> value.wholeNumber();
             case NUMBERS -> throw value.invalid("no default for a list");
+            case TIMES -> throw value.invalid("no default for times");
             case CLUSTER -> throw value.invalid("no default for a cluster");
             case TEXT -> value.text();
         };

@@ -42,6 +42,7 @@ public record ProfileLayer(
                 "capabilities",
                 "terminology",
                 "charts",
+                "questions",
                 "conditions",
                 "limits",
                 "rules",

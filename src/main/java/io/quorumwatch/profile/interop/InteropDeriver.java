@@ -178,6 +178,8 @@ public final class InteropDeriver implements Deriver, RpcSession {
         if (serving) {
             signals.set(Signal.IN_GROUP, 1);
             summary.addSignals(signals);
+            signals.set("chain-id", chainNumber(chain));
+            signals.set("replaced-block", chain.messages.replacements.update(chain.messages.active()));
         }
         signals.set(Signal.UNREADY, serving ? 0 : 1);
         signals.set("rate-limited", response.isRateLimited() ? 1 : 0);
@@ -186,6 +188,13 @@ public final class InteropDeriver implements Deriver, RpcSession {
         publish(chain);
         chain.advance(settings.acknowledgedUntil());
         return new Derivation(Scope.ALL, signals.build(), null, null, Map.of(), text, false);
+    }
+
+    /** NaN for an ID that a signal cannot hold exactly. */
+    private static double chainNumber(ChainFollower chain) {
+        String id = chain.chainId();
+        double number = id == null ? Double.NaN : Double.parseDouble(Hex.decimal(id));
+        return number < 0x1p53 ? number : Double.NaN;
     }
 
     private void addHeadSignals(Signals.Builder signals, ChainFollower node, Block head, Instant now) {

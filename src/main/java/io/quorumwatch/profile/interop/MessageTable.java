@@ -32,6 +32,8 @@ final class MessageTable {
     /** What the API reads from its own threads: one state for each open or retained message. */
     private final Map<Execution, TrackedMessage.State> published = new ConcurrentHashMap<>();
 
+    final Replacements replacements = new Replacements();
+
     private record CountKey(String sourceChain, MessageStatus status) {}
 
     private final Map<CountKey, Long> counts = new HashMap<>();

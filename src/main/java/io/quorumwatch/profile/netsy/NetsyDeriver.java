@@ -92,6 +92,9 @@ public final class NetsyDeriver implements Deriver {
                             .update(page, now));
         }
         signals.set("cluster-size", size);
+        if (said.active() && NetsyPage.sum(page, "netsy_primary_write_path") > 0) {
+            signals.set("last-write-replicas", NetsyPage.sum(page, "netsy_primary_healthy_replicas"));
+        }
         signals.set("required-receipts", said.requiredReceipts(size));
         double uptime = now.getEpochSecond() - NetsyPage.sum(page, "netsy_process_start_time_seconds");
         signals.set("uptime", uptime);

@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
 public final class DemoConsole {
 
     /**
-     * What the agent says. Both must be quick and are called from a thread of the console.
+     * What the agent says. All are called from a thread of the console.
      *
      * @param health its present report
      * @param incidents the open ones
+     * @param answers the lines of the answers if they have changed, and otherwise none
      */
-    public record Watch(Supplier<HealthReport> health, Supplier<List<Incident>> incidents) {}
+    public record Watch(
+            Supplier<HealthReport> health, Supplier<List<Incident>> incidents, Supplier<List<String>> answers) {}
 
     private final SimulatedMembers members;
     private final Watch watch;
@@ -115,6 +117,7 @@ public final class DemoConsole {
         DemoState state = members.state();
         HealthReport report = watch.health().get();
         tellIncidents(watch.incidents().get());
+        watch.answers().get().forEach(this::say);
         String substance = ConsoleView.substance(state, report);
         boolean news = !substance.equals(lastSubstance);
         lastSubstance = substance;

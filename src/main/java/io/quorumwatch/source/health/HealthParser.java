@@ -18,6 +18,12 @@ public final class HealthParser extends JsonPageParser {
     /** A component's detail, by the labels {@code component} and {@code detail}. */
     public static final String DETAIL = "health_detail";
 
+    /** A number in an object among the details. Its label {@code detail} is {@code OBJECT.FIELD}. */
+    private static final String NESTED_DETAIL = "health_nested_detail";
+
+    /** Further ones are skipped, so that a large table among the details does not fail the scrape. */
+    private static final int MAX_NESTED = 500;
+
     /** A real node has about thirty components. */
     private static final int MOST_SAMPLES = 2000;
 
@@ -30,6 +36,7 @@ public final class HealthParser extends JsonPageParser {
     private static final int DETAILS = 4;
 
     private boolean hasStatus;
+    private int nested;
 
     public HealthParser() {
         super(LONGEST_TEXT, MOST_SAMPLES);
@@ -39,6 +46,7 @@ public final class HealthParser extends JsonPageParser {
     public void reset() {
         super.reset();
         hasStatus = false;
+        nested = 0;
     }
 
     @Override
@@ -73,6 +81,13 @@ public final class HealthParser extends JsonPageParser {
         String detail = field(depth());
         if (depth() == DETAILS && detail != null && isOfComponent() && "details".equals(field(COMPONENT))) {
             add(DETAIL, List.of("component", component(), "detail", detail), value);
+        } else if (depth() == DETAILS + 1
+                && detail != null
+                && field(DETAILS) != null
+                && isOfComponent()
+                && "details".equals(field(COMPONENT))
+                && nested++ < MAX_NESTED) {
+            add(NESTED_DETAIL, List.of("component", component(), "detail", field(DETAILS) + "." + detail), value);
         }
     }
 

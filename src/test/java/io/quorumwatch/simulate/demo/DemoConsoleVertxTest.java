@@ -40,7 +40,7 @@ class DemoConsoleVertxTest {
     private final AtomicInteger quits = new AtomicInteger();
     private final DemoConsole console = new DemoConsole(
             members,
-            new DemoConsole.Watch(() -> READY, List::of),
+            new DemoConsole.Watch(() -> READY, List::of, List::of),
             List.of(),
             quits::incrementAndGet,
             InputStream.nullInputStream(),

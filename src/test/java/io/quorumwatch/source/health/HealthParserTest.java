@@ -65,6 +65,7 @@ class HealthParserTest {
         assertThat(shown(result))
                 .containsExactly(
                         "health_status{status=\"affected\"} 1.0",
+                        "health_nested_detail{component=\"a\",detail=\"deep.n\"} 1.0",
                         "health_status{component=\"a\",status=\"ready\"} 1.0");
     }
 

@@ -15,8 +15,10 @@ import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,12 @@ import org.jspecify.annotations.Nullable;
  * comes just then.
  */
 final class ExpiryPart {
+
+    /** Peers drop a member within seconds of its ticket's expiry. */
+    private static final Duration EXPELLED_WITHIN = Duration.ofMinutes(1);
+
+    /** The members that have outlived their configured expiry, and so have a newer ticket. */
+    private final Set<String> renewed = new HashSet<>();
 
     private final List<Step> ladder;
 
@@ -59,16 +67,34 @@ final class ExpiryPart {
     void assess(Instant now, ClusterView view, Findings findings) {
         deadlines.clear();
         for (MemberView member : view.members()) {
-            Instant expiry = expiry(member);
+            Instant exported = expiry(member);
+            Instant expiry = exported != null ? exported : configured(now, view, member);
             if (expiry != null || member.inCommittee()) {
                 assess(now, member, expiry, findings);
             }
         }
     }
 
+    /** A configured time may be out of date, so it is no signal: it raises this alert, but proves no cause. */
+    private @Nullable Instant configured(Instant now, ClusterView view, MemberView member) {
+        Instant expiry = view.plan().cluster().parameters().time("ticket-expiry", member.name());
+        if (expiry != null
+                && now.isAfter(expiry.plus(EXPELLED_WITHIN))
+                && member.seen(now)
+                && member.signals().get(Signal.BONDS) > 0) {
+            renewed.add(member.name());
+        }
+        return renewed.contains(member.name()) ? null : expiry;
+    }
+
     private void assess(Instant now, MemberView member, @Nullable Instant expiry, Findings findings) {
         if (!member.hasPage()) {
-            findings.reportUnknown(ATTESTATION_EXPIRING, member.name(), UnknownReason.NO_SIGNAL, Map::of);
+            // Unlike a missing signal, this keeps a restored alert active until the first scrape succeeds.
+            findings.reportUnknown(
+                    ATTESTATION_EXPIRING,
+                    member.name(),
+                    expiry == null ? UnknownReason.NO_SIGNAL : UnknownReason.MEMBER_HIDDEN,
+                    Map::of);
             return;
         }
         if (!member.seen(now)) {
@@ -113,6 +139,7 @@ final class ExpiryPart {
             MemberReading reading = member.page();
             Evidence evidence = new Evidence()
                     .with("expires_at", expiry)
+                    .with("parameter", expiry != null && expiry(member) == null ? "ticket-expiry" : null)
                     .with("step", step == null ? null : step.name())
                     .with("says", reading == null ? null : reading.complaint());
             return expiry == null
