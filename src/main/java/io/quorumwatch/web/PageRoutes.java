@@ -16,7 +16,9 @@ final class PageRoutes implements RouteSet {
 
     /** What stands beside {@code index.html}. */
     static final Set<String> OWN = Set.of(
+            "answers.js",
             "api.js",
+            "availability.js",
             "cause.js",
             "charts.js",
             "cluster.js",

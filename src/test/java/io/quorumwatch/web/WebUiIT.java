@@ -39,6 +39,9 @@ class WebUiIT {
                         etcd.member(0).metrics().toString());
                 browser.awaitText("[data-chart=database]", "Database size", "KiB");
                 browser.awaitCount(".graph .link.good", 3);
+                browser.awaitCount(".answers .good", 4);
+                browser.awaitText(".passing", "Passing checks");
+                browser.awaitText("[data-label=Availability]", "%");
 
                 startsAndEndsMaintenance(
                         browser, agent.http(), etcd.member(victim).name());
@@ -122,7 +125,12 @@ class WebUiIT {
             browser.awaitCount(".node.leader.good", 1);
             browser.awaitText("main", "Bonds", "Participants per round");
 
+            browser.awaitCount(".answers .good", 3);
+            browser.awaitText(".answers", "Are rounds finalizing?", "3 of 3 bonds", "2 registered");
+            browser.checkLayout("answers");
+
             browser.click(".demo [name=partition]");
+            browser.awaitCount("[data-question=members] .bad", 1);
 
             browser.awaitCount(".node.leader.bad", 2);
             browser.awaitText(".graph .side", "2 of 3", "1 of 3");

@@ -81,10 +81,12 @@ class WebUiProxyIT {
             ArrayNode clusters = json.putArray("clusters");
             for (int i = 1; i <= 300; i++) {
                 String status = Map.of(250, "not_ready", 120, "affected").getOrDefault(i, "ready");
-                clusters.add(template.deepCopy()
+                ObjectNode cluster = template.deepCopy()
                         .put("name", "c" + i)
                         .put("status", status)
-                        .put("stale", i == 200));
+                        .put("stale", i == 200)
+                        .set("labels", json.objectNode().put("team", i % 100 == 0 ? MARKUP : "db"));
+                clusters.add(cluster);
             }
         });
         browser.open(proxy.page(""));
@@ -93,6 +95,10 @@ class WebUiProxyIT {
         assertThat(browser.texts(".clusters b")).startsWith("c250", "c200", "c120", "c1", "c2");
         browser.awaitText(".notice", "No current data for c200");
         browser.checkLayout("overview");
+        browser.click(".labels button");
+        assertThat(browser.texts(".clusters b")).containsExactly("c200", "c100", "c300");
+        browser.click(".labels [aria-pressed=true]");
+
         browser.type("input", "C12");
         browser.awaitCount(".clusters li", 11);
         browser.click(".totals .warning");
@@ -103,12 +109,13 @@ class WebUiProxyIT {
     @Test
     void marksTheDataAsStaleUntilTheAgentRespondsAgain() throws IOException {
         browser.open(proxy.page("#acme"));
-        browser.awaitText(".members", "never reached");
+        browser.awaitText(".members", "not reached since the agent started");
         browser.expectError("502");
 
         proxy.setFailing(true);
         browser.awaitText(".stale-banner", "This data is stale", "502", "Last update at");
         browser.awaitText(".overall", "Unknown");
+        assertThat(browser.texts(".answers li")).isNotEmpty().allMatch(answer -> answer.contains("Unknown"));
         browser.awaitCount(".stale .node.down", 2);
         browser.checkLayout("stale");
 

@@ -1,9 +1,11 @@
 // @ts-check
-// The page of one cluster: cause and next step first, then symptoms and details.
+// The page of one cluster: its answers, cause and next step first, then symptoms and details.
 
 /** @import { BlindSpot, Charts, Cluster, ClusterBase, ClusterSummary, Common, Incident, Page } from './types.js' */
 import { html, nothing } from './lit-html.js';
+import { answerCard } from './answers.js';
 import { cached, clusterPath, fetchHistory, fetchIncident, nullOn, request } from './api.js';
+import { availabilityTable } from './availability.js';
 import { causeCard, incidentBadge } from './cause.js';
 import { chartGrid } from './charts.js';
 import { blindSpots, conditions } from './conditions.js';
@@ -15,6 +17,9 @@ import { incidentUrl } from './routes.js';
 import { strip, stripLegend, stripSummary } from './strip.js';
 import { topology } from './topology.js';
 import { clusterBadge, messagePage, notice } from './widgets.js';
+
+/** @param {ClusterBase} cluster */
+export const labelsOf = ({ labels = {} }) => Object.entries(labels).map(([name, value]) => `${name}=${value}`);
 
 /** @param {ClusterBase} cluster */
 export function quorumText({ stale, looked, votes, leaders, quorum_lost: lost, failure_tolerance: tolerance, service_needs: needs = 'majority' }) {
@@ -63,7 +68,7 @@ export async function clusterPage({ overview, maintenance }, name) {
   ]);
   const day = history.clusters.find((each) => each.name === name);
   const resolved = incidents.filter((each) => each.watched === name && each.resolved_at);
-  const facts = [summary.profile, quorumText(summary), summary.agents.length && `Watched by ${names(summary.agents)}`];
+  const facts = [summary.profile, ...labelsOf(summary), quorumText(summary), summary.agents.length && `Watched by ${names(summary.agents)}`];
   const scopes = [
     { text: `All of ${name}`, cluster: name, members: [] },
     ...(cluster?.members ?? []).map((member) => ({ text: member.name, cluster: name, members: [member.name] })),
@@ -75,6 +80,7 @@ export async function clusterPage({ overview, maintenance }, name) {
         <h1>${name}</h1>${clusterBadge(summary)}<p>${facts.filter(Boolean).join(' · ')}</p>
         ${startButton(scopes, maintenance.writable)}
       </div>
+      ${answerCard(cluster?.answers)}
       ${incident ? html`<p class="summary">${incident.summary}</p>` : nothing}
       ${incident ? causeCard(incident, now, incidentLink(incident, now)) : nothing}
       ${cluster
@@ -84,6 +90,7 @@ export async function clusterPage({ overview, maintenance }, name) {
         <div class="toolbar"><h2>Status history</h2><small>${stripSummary(day)}</small>${stripLegend()}</div>
         ${strip(history, day)}
         <div class="axis"><small>24 h ago</small><small>12 h ago</small><small>Now</small></div>
+        ${availabilityTable(day)}
       </section>
       ${cluster ? memberTable(cluster, now) : nothing} ${chartGrid(charts, incident)}
       ${resolved.length ? incidentTable('Resolved incidents', resolved.slice(0, 10), now) : nothing}

@@ -1,9 +1,9 @@
 // @ts-check
-// The conditions of a cluster that are active or cannot be evaluated.
+// The conditions of a cluster that are active or cannot be evaluated, and its passing checks.
 
 /** @import { BlindSpot, Cluster, Finding, Verdict } from './types.js' */
 import { html, nothing } from './lit-html.js';
-import { capitalise, groupBy, label, names } from './format.js';
+import { capitalise, groupBy, label, names, quantity } from './format.js';
 import { badge, severityBadge, severityRank, table, time } from './widgets.js';
 
 /** Describes findings that share a summary. @param {Finding[]} findings */
@@ -44,7 +44,27 @@ export function conditions(cluster, now) {
           ${table(['Check', 'Reason'], unknown.map((group) => [findingText(group), unknownReason(group[0].reason, cluster.terms)]))}
         </details>`
       : nothing}
+    ${passingChecks(cluster)}
   </section>`;
+}
+
+/** @param {Cluster} cluster */
+function passingChecks({ passing_conditions: ruledOut = [], passing_client_checks: checks = [] }) {
+  return html`<ul class="passing">
+      ${groupBy(checks, ({ kind }) => kind).map(
+        (group) => html`<li>
+          ${badge('good', `${label(group[0].kind)} check`)} ${names(group.map(({ member }) => member))}
+          <small>within ${quantity(Math.max(...group.map(({ seconds }) => seconds)), 'seconds')}</small>
+        </li>`,
+      )}
+    </ul>
+    ${ruledOut.length
+      ? html`<details class="passing">
+          <summary>Passing checks (${ruledOut.length})</summary>
+          <p>None of these conditions is true:</p>
+          <p>${ruledOut.map((key) => html`${badge('good', key)} `)}</p>
+        </details>`
+      : nothing}`;
 }
 
 /** @param {string} reason @param {Cluster['terms']} terms */

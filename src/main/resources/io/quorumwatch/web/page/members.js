@@ -58,7 +58,7 @@ export function memberTable(cluster, now) {
 function stateCell(cluster, member, now) {
   const { name, failure, error, last_seen_at: seen } = member;
   const silenced = cluster.maintenance.find(({ state, members }) => state === 'active' && (!members.length || members.includes(name)));
-  const lastSeen = seen ? `last seen ${duration(now - Date.parse(seen))} ago` : 'never reached';
+  const lastSeen = seen ? `last seen ${duration(now - Date.parse(seen))} ago` : 'not reached since the agent started';
   return html`${badge(...memberStatus(cluster, member))} ${silenced ? badge('info', silenced.source === 'reservation' ? 'Planned restart' : 'Maintenance') : nothing}
     ${failure ? html`<small class="line">${label(failure)}${error && ` (${error})`}, ${lastSeen}</small>` : nothing}`;
 }

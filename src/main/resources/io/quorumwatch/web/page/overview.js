@@ -1,17 +1,19 @@
 // @ts-check
 // All clusters, worst first. The number of requests does not depend on the number of clusters.
 
-/** @import { ClusterSummary, Page, StatusHistory, Tone } from './types.js' */
+/** @import { ClusterSummary, Page, StatusHistory, Strip, Tone } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { fetchHistory } from './api.js';
+import { availabilityCell } from './availability.js';
 import { causeTitle } from './cause.js';
-import { quorumText } from './cluster.js';
-import { byName, count, duration } from './format.js';
+import { labelsOf, quorumText } from './cluster.js';
+import { byName, count, duration, groupBy, names } from './format.js';
 import { currentRoute, incidentUrl, setQuery } from './routes.js';
 import { strip, stripLegend } from './strip.js';
 import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, messagePage, severityRank } from './widgets.js';
 
 const MAX_ROWS = 500;
+const MAX_LABELS = 12;
 
 /** Worst first. @type {{key: string, tone: Tone, text: string}[]} */
 const STATUSES = [
@@ -45,13 +47,15 @@ function overview(clusters, history, now) {
   const { query } = currentRoute();
   const status = query.get('status');
   const filter = query.get('q') ?? '';
-  const matching = clusters.filter((cluster) => (!status || STATUSES[rank(cluster)].key === status) && matches(cluster, filter));
+  const selected = query.getAll('label');
+  const labelled = clusters.filter((cluster) => selected.every((label) => labelsOf(cluster).includes(label)));
+  const matching = labelled.filter((cluster) => (!status || STATUSES[rank(cluster)].key === status) && matches(cluster, filter));
   const strips = new Map(history.clusters.map((each) => [each.name, each]));
   return html`
     <div class="heading"><h1>Clusters</h1></div>
     <div class="totals" role="group" aria-label="Filter by status">
       ${STATUSES.map(({ key, tone, text }) => {
-        const total = clusters.filter((cluster) => clusterTone(cluster) === tone).length;
+        const total = labelled.filter((cluster) => clusterTone(cluster) === tone).length;
         return html`<button class=${total ? tone : 'unknown'} aria-pressed=${key === status} @click=${() => setQuery('status', key === status ? '' : key)}>
           <b>${total}</b> <span aria-hidden="true">${SYMBOLS[tone]}</span> ${text}
         </button>`;
@@ -59,39 +63,60 @@ function overview(clusters, history, now) {
     </div>
     <section class="card">
       <div class="toolbar">
-        <input type="search" aria-label="Filter clusters" placeholder="Filter by name, profile, cause or agent" .value=${filter}
+        <input type="search" aria-label="Filter clusters" placeholder="Name, label, profile, cause or agent" .value=${filter}
           @input=${(/** @type {{target: HTMLInputElement}} */ event) => setQuery('q', event.target.value)}>
         <small role="status">${Math.min(matching.length, MAX_ROWS)} of ${count(clusters.length, 'cluster')}</small>
         ${stripLegend()}
       </div>
-      <div class="cluster-row columns" aria-hidden="true"><span>Status</span><span>Cluster</span><span>Summary</span><span>Last 24 hours</span></div>
+      ${labelFilter(labelled, selected)}
+      <div class="cluster-row columns" aria-hidden="true">
+        <span class="state">Status</span><span class="identity">Cluster</span><span class="leaders">Leader</span><span class="gist">Summary</span>
+        <span class="uptime">24 hours</span><span class="uptime">30 days</span><span class="day">Status over 24 hours</span>
+      </div>
       <ul class="clusters">
-        ${matching.slice(0, MAX_ROWS).map((cluster) => row(cluster, strip(history, strips.get(cluster.name)), now))}
+        ${matching.slice(0, MAX_ROWS).map((cluster) => row(cluster, history, strips.get(cluster.name), now))}
       </ul>
       ${matching.length ? nothing : html`<p class="empty">No cluster matches the filter.</p>`}
     </section>
   `;
 }
 
+/** Offers the most common labels; the text filter finds the others. @param {ClusterSummary[]} clusters @param {string[]} selected */
+function labelFilter(clusters, selected) {
+  const common = groupBy(clusters.flatMap(labelsOf).sort(byName), (label) => label).sort((a, b) => b.length - a.length).slice(0, MAX_LABELS);
+  const offered = [...new Set([...selected, ...common.map(([label]) => label)])].sort(byName);
+  /** @param {string} label */
+  const toggle = (label) => setQuery('label', ...(selected.includes(label) ? selected.filter((each) => each !== label) : [...selected, label]));
+  return offered.length
+    ? html`<div class="labels" role="group" aria-label="Filter by label">
+        ${offered.map((label) => html`<button value=${label} aria-pressed=${selected.includes(label)} @click=${() => toggle(label)}>${label}</button>`)}
+      </div>`
+    : nothing;
+}
+
 /** @param {ClusterSummary} cluster @param {string} filter */
 function matches(cluster, filter) {
   const { name, profile, agents, incident } = cluster;
-  const text = [name, profile, ...agents, incident?.cause, inMaintenance(cluster) ? 'maintenance' : ''].join(' ').toLowerCase();
+  const text = [name, profile, ...labelsOf(cluster), ...agents, incident?.cause, inMaintenance(cluster) ? 'maintenance' : ''].join(' ').toLowerCase();
   return filter.toLowerCase().split(/\s+/).every((word) => text.includes(word));
 }
 
-/** @param {ClusterSummary} cluster @param {unknown} history @param {number} now */
-function row(cluster, history, now) {
+/** @param {ClusterSummary} cluster @param {StatusHistory} history @param {Strip | undefined} own @param {number} now */
+function row(cluster, history, own, now) {
   const { incident, members } = cluster;
-  return html`<li class="cluster-row">
-    <div>${clusterBadge(cluster)}</div>
-    <div><b>${clusterLink(cluster.name)}</b> <small>${cluster.profile}${cluster.stale ? '' : ` · ${members.up}/${members.total} up`}</small></div>
-    <div>
+  const facts = [cluster.profile, !cluster.stale && `${members.up}/${members.total} up`, ...labelsOf(cluster)];
+  const quiet = clusterTone(cluster) === 'good' && !incident && !inMaintenance(cluster);
+  return html`<li class="cluster-row ${quiet ? 'quiet' : ''}">
+    <div class="state">${clusterBadge(cluster)}</div>
+    <div class="identity"><b>${clusterLink(cluster.name)}</b> <small>${facts.filter(Boolean).join(' · ')}</small></div>
+    <div class="leaders" title="Leader">${names(cluster.leaders) || '–'}</div>
+    <div class="gist">
       ${incident
         ? html`<a href=${incidentUrl(incident.id)}>${causeTitle(incident)}</a> <small>${duration(now - Date.parse(incident.opened_at))}</small>`
         : html`<small>${quorumText(cluster)}</small>`}
       ${inMaintenance(cluster) ? badge('info', 'Maintenance') : nothing}
     </div>
-    ${history}
+    ${availabilityCell(own?.availability['24h'], '24 hours')} ${availabilityCell(own?.availability['30d'], '30 days')}
+    <div class="day">${strip(history, own)}</div>
   </li>`;
 }

@@ -29,14 +29,11 @@ export const redraw = () => dispatchEvent(new Event('redraw'));
 /** Loads the page's data again at once. */
 export const refresh = () => dispatchEvent(new Event('refresh'));
 
-/** Stores a filter in the address without adding a history entry. @param {string} key @param {string} value */
-export function setQuery(key, value) {
+/** Stores a filter in the address without adding a history entry. @param {string} key @param {string[]} values */
+export function setQuery(key, ...values) {
   const { section, query } = currentRoute();
-  if (value) {
-    query.set(key, value);
-  } else {
-    query.delete(key);
-  }
+  query.delete(key);
+  values.filter(Boolean).forEach((value) => query.append(key, value));
   history.replaceState(null, '', `#/${section}?${query}`.replace(/\?$/, ''));
   redraw();
 }

@@ -22,6 +22,7 @@ export interface ClusterBase {
   looked: boolean;
   stale: boolean;
   leaders: string[];
+  labels?: Record<string, string>;
   votes: number;
   quorum_lost: boolean;
   service_needs?: 'majority' | 'every-member' | 'primary' | 'any-member';
@@ -41,6 +42,19 @@ export interface Cluster extends ClusterBase {
   links: Record<string, Record<string, boolean> | undefined>;
   lag: Record<string, { entries: number | null } | undefined>;
   findings: Verdict[];
+  /** These three are absent if an older agent of the fleet watches the cluster. */
+  answers?: Answer[];
+  passing_conditions?: string[];
+  passing_client_checks?: { member: string; kind: string; seconds: number }[];
+}
+
+export interface Answer {
+  key: string;
+  question: string;
+  state: string;
+  figure: string;
+  reasons: string[];
+  conditions: string[];
 }
 
 export interface Member {
@@ -119,6 +133,13 @@ export interface Strip {
   ready_seconds: number;
   affected_seconds: number;
   not_ready_seconds: number;
+  availability: Record<'24h' | '30d', Uptime>;
+}
+
+export interface Uptime {
+  serving_seconds: number;
+  down_seconds: number;
+  unseen_seconds: number;
 }
 
 export interface StatusHistory {

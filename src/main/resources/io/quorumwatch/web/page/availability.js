@@ -1,0 +1,39 @@
+// @ts-check
+// Availability: the share of the observed time in which a cluster served. Unseen time counts for neither side.
+
+/** @import { Strip, Uptime } from './types.js' */
+import { html, nothing } from './lit-html.js';
+import { duration } from './format.js';
+import { table } from './widgets.js';
+
+/** The time since the latest scrape is always unseen, and not worth a note. */
+const MIN_UNSEEN_SECONDS = 30;
+
+/** Rounds down, so that 100% means no downtime. @param {Uptime} uptime */
+const percent = ({ serving_seconds: serving, down_seconds: down }) =>
+  serving + down ? `${Math.floor((serving * 10_000) / (serving + down)) / 100}%` : '–';
+
+/** States the shorter of the seen and the unseen time. @param {Uptime} uptime */
+function coverage({ serving_seconds: serving, down_seconds: down, unseen_seconds: unseen }) {
+  if (unseen < MIN_UNSEEN_SECONDS) {
+    return '';
+  }
+  /** @param {number} seconds */
+  const roughly = (seconds) => duration(seconds * 1000).split(' ').slice(0, 2).join(' ');
+  return unseen > serving + down ? `seen ${roughly(serving + down)}` : `unseen ${roughly(unseen)}`;
+}
+
+/** @param {Uptime | undefined} uptime @param {string} period */
+export const availabilityCell = (uptime, period) =>
+  html`<div class="uptime" title="Availability over ${period}">
+    ${uptime ? html`${percent(uptime)} <small>${coverage(uptime)}</small>` : '–'}
+  </div>`;
+
+/** @param {Strip | undefined} history */
+export function availabilityTable(history) {
+  /** @param {string} period @param {Uptime} uptime */
+  const row = (period, uptime) => [period, percent(uptime), duration(uptime.down_seconds * 1000), duration(uptime.unseen_seconds * 1000)];
+  return history
+    ? table(['Period', 'Availability', 'Down', 'Unseen'], [row('24 hours', history.availability['24h']), row('30 days', history.availability['30d'])])
+    : nothing;
+}
