@@ -239,7 +239,7 @@ class IncidentPromisesTest {
                     assertThat(cause.next())
                             .as(incident.id())
                             .contains(RestartObstacle.PREFIX)
-                            .containsIgnoringCase("first");
+                            .containsAnyOf("First ", advice.explanation());
                     FirstStep first = cause.firstStep();
                     assertThat(first).as(cause.next()).isNotNull();
 

@@ -314,7 +314,7 @@ causes:
 
 remedies:
   certificate-expired.client-port:
-    brief: Renew the certificates of all nodes, then load them in the order that the full procedure gives.
+    brief: Renew the certificates of all nodes. Each then needs a restart to load them, in the order of the full procedure.
     step: >-
       Renew the expired certificate of {member}, and those of the other nodes. Netsy loads them only when it starts. So after the renewal, pause
       writes if you can, and {restart}. Restart one node at a time, the Elector last.

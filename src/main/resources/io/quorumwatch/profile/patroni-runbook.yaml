@@ -77,6 +77,8 @@ causes:
         then: [{stop: member}, {run: failover, of: detail.candidate, loses-writes: true}]
       - step: Bring {member} on {host} back. A failover would lose {detail.loss}.
         action: {start: member}
+      - check: Check whether {member} on {host} can be brought back, and whether `patronictl list` shows another primary.
+        action: {inspect: [host, process, status]}
   dcs-unreachable:
     summary: Patroni cannot reach the distributed configuration store (DCS). No replica is promoted, and without failsafe mode the primary demotes itself.
     when: [dcs-unreachable]
@@ -216,12 +218,21 @@ remedies:
       paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
     action: {inspect: [status, dcs, log], of: voters}
   leader-absent.note:
-    step: >-
-      No replica is promoted unless the DCS ({parameter.dcs}) accepts writes, so check it first; for etcd, run `etcdctl alarm list`.
-      If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it. Then run
-      `patronictl failover`, choose the replica with the least lag, and check the result with `patronictl list`. Writes that it has not
-      received are lost.
-    action: [{inspect: dcs}, {run: failover, of: none, loses-writes: true}]
+    - if: [member-down]
+      unless: [dcs-unreachable]
+      step:
+        - &dcs No replica is promoted unless the DCS ({parameter.dcs}) accepts writes, so check it first; for etcd, run `etcdctl alarm list`.
+        - &failover >-
+          If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it. Then run
+          `patronictl failover`, choose the replica with the least lag, and check the result with `patronictl list`. Writes that it has not
+          received are lost.
+      action: &fail-over [{inspect: dcs}, {run: failover, of: none, loses-writes: true}]
+    - if: [postgres-stopped]
+      unless: [dcs-unreachable]
+      step: [*dcs, *failover]
+      action: *fail-over
+    - step: *dcs
+      action: {inspect: dcs}
   quorum-lost.first:
     step: Run `patronictl list` to see the state of each node, and start the stopped ones.
     action: [{inspect: status, of: voters}, {start: absent}]

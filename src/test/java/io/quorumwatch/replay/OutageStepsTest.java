@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.bus.FirstStep;
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.IncidentSummary;
@@ -29,6 +31,7 @@ class OutageStepsTest {
         "lab-netsy/storage-down, 50, object-storage-failing, REPAIR",
         "lab-netsy/storage-down, 110, primary-not-replaced, RESTART",
         "findings/zipnet/ticket-renewed, 85, attestation-expired, RESTART",
+        "findings/patroni/recovered-cause-first, 335, dcs-unreachable, INSPECT",
         "findings/patroni/nofailover, 70, no-successor, START",
         "findings/netsy/certificates-renewed, 160, certificate-expired, REPAIR"
     })
@@ -62,12 +65,39 @@ class OutageStepsTest {
     @ParameterizedTest
     @CsvSource({
         "findings/patroni/dcs-disk-stalls, 75, DCS",
+        "lab-causes/lossy, 69, NETWORK",
         "findings/zipnet/aggregator-cut, 50, NETWORK",
         "findings/consul/second-cluster, 120, DATA"
     })
     void anInspectionLooksWhereTheFaultIs(String recording, int second, Aspect aspect) {
         assertThat(urgent(recording, second).firstStep().actions().get(0).aspects())
                 .contains(aspect);
+    }
+
+    @Test
+    void aPeersExpiringTicketDoesNotBlockTheRenewalOfAnExpiredOne() {
+        assertThat(Replayed.of("recordings/mosaik/ticket-expires-3")
+                        .adviceAt(100, "server-2")
+                        .safe())
+                .isTrue();
+    }
+
+    @Test
+    void aProvenOutageIsNotSentToAStarvedAgent() {
+        List<Incident> down = Replayed.of("findings/patroni/no-successor-starved-agent").incidents().stream()
+                .filter(incident ->
+                        incident.impact() != null && incident.impact().service() == Impact.Service.NOT_SERVING)
+                .toList();
+
+        assertThat(down)
+                .isNotEmpty()
+                .allSatisfy(incident -> assertThat(new MessageComposer(new IncidentSummary(incident, null))
+                                .urgentCause()
+                                .firstStep()
+                                .actions()
+                                .get(0)
+                                .aspects())
+                        .isNotEqualTo(List.of(Aspect.AGENT)));
     }
 
     @Test

@@ -96,7 +96,9 @@ record LostMember(
     }
 
     private boolean followsFromTarget(Verdict verdict) {
+        // Tickets often expire together, and keeping a lost member out renews none of them.
         return conditions.mayFollowFrom(target.name(), verdict)
+                || Condition.ATTESTATION_EXPIRING.isOf(verdict)
                 || (Condition.HISTORY_DIVERGING.isOf(verdict) && leadsAnEmptyBranch());
     }
 

@@ -21,8 +21,7 @@ public record RestartObstacle(String member, String text, List<Action> actions) 
                     MEMBERSHIP_UNKNOWN,
                     NO_SUCCESSOR,
                     NEEDED_TO_COMMIT,
-                    SETTING_UNKNOWN ->
-                inspecting(name, "Resolve this first: " + refusal.explanation(), refusal.blocking(), Aspect.STATUS);
+                    SETTING_UNKNOWN -> inspecting(name, refusal.explanation(), refusal.blocking(), Aspect.STATUS);
             case CERTIFICATE_EXPIRED ->
                 new RestartObstacle(
                         name,

@@ -145,7 +145,7 @@ final class CauseReport {
             }
         }
 
-        Optional<Step> check = outage.checkBefore(causes.get(0));
+        Optional<Step> check = outage.checkBefore(causes.get(0), parts.get(0));
         if (check.isPresent()) {
             parts.add(0, renderer.render(check.get()));
             return new Procedure(Instruction.join(parts), firstSteps.of(check.get(), noted), false);
@@ -297,8 +297,8 @@ final class CauseReport {
         boolean down = file.state().service(now).fails();
         String progress = down ? "" : "This fault ended at " + Fact.time(ended) + ". ";
         Step watch = Step.of(down ? "unknown.cluster-waiting" : "unknown.recovering");
-        Instruction watching = firstSteps.of(
-                outage.separatingCheck().or(() -> linkCheck(firing)).orElse(watch), List.of());
+        Instruction watching = whileClearing(group.get(0).cause(), watch, firing);
+
         for (Entry other : all) {
             if (other.role() == Role.FAULT && other.cause().isProven()) {
                 return new Procedure(
@@ -313,7 +313,7 @@ final class CauseReport {
                 .filter(verdict -> all.stream().noneMatch(entry -> shouldClear(verdict, entry)))
                 .toList();
         if (!remaining.isEmpty()) {
-            Step step = UnknownCause.investigation(file, remaining, now);
+            Step step = UnknownCause.firstStep(file, remaining, now);
             Remedy remedy = renderer.select(step);
             boolean allowed =
                     group.get(0).cause().isProven() || (remedy.restarts() == Restarts.NONE && !remedy.destructive());
@@ -332,6 +332,15 @@ final class CauseReport {
                 renderer.render(watch),
                 followUp(group.get(0).cause())));
         return new Procedure(whole, watching, false);
+    }
+
+    /** A network fault that has just ended may be the first of several, so its check stays the step. */
+    private Instruction whileClearing(Candidate ended, Step watch, List<Verdict> firing) {
+        Optional<Step> check = outage.separatingCheck();
+        if (check.isEmpty() && ended.reach().inNetwork()) {
+            return firstSteps.of(renderer.selectCheck(ended.step()), List.of(ended.step()), List.of());
+        }
+        return firstSteps.of(check.or(() -> linkCheck(firing)).orElse(watch), List.of());
     }
 
     /** A message that reports a lost link needs a step for it, even if the link is expected to return. */

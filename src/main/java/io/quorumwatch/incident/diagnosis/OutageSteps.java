@@ -10,6 +10,7 @@ import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Service;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,6 +32,7 @@ record OutageSteps(CaseFile file, Instant now) {
     private boolean supplies(Action action) {
         return switch (action.kind()) {
             case REPAIR -> action.aspects().stream().anyMatch(DEPENDENCIES::contains);
+            case INSPECT -> action.aspects().contains(Aspect.DCS);
             case START -> action.members().stream().anyMatch(this::isAwaited);
             default -> false;
         };
@@ -59,8 +61,15 @@ record OutageSteps(CaseFile file, Instant now) {
         return lacksLeader() ? Optional.of(Step.of(Condition.LEADER_ABSENT.key() + Runbook.FIRST)) : Optional.empty();
     }
 
-    /** The check that comes before the step of an unproven cause which cannot account for the missing leader, or names no reason. */
-    Optional<Step> checkBefore(Candidate cause) {
+    /** The check that comes before a step which cannot end the outage: one about the agent, a side symptom or no reason at all. */
+    Optional<Step> checkBefore(Candidate cause, Instruction procedure) {
+        if (file.state().service(now).fails()
+                && !procedure.actions().isEmpty()
+                && procedure.actions().stream()
+                        .allMatch(action -> action.aspects().equals(List.of(Aspect.AGENT)))) {
+            return separatingCheck().or(() -> Optional.of(Step.of(Condition.NO_SERVING_MEMBER.key() + Runbook.FIRST)));
+        }
+
         boolean isSideSymptom = !cause.isProven()
                 && cause.isPresent()
                 && lacksLeader()

@@ -46,14 +46,17 @@ final class QuorumFacts {
         Quorum quorum = picture.quorum();
         Voters voters = quorum.voters();
         List<String> stopped = stopped(voters.configured());
-        if (!quorum.applies() && file.plan().serviceNeeds().kind() == ServiceNeeds.Kind.PRIMARY) {
-            // Any one member would restore service, but only the last primary is sure to have every write.
-            boolean allStopped =
-                    stopped.size() > 1 && stopped.size() == voters.configured().size();
-            return allStopped && member.equals(picture.leadership().last())
-                    ? needing(step, "last_primary", 1, List.of(member), file)
-                    : step;
+        String last = picture.leadership().last();
+        boolean allStopped =
+                stopped.size() > 1 && stopped.size() == voters.configured().size();
+        if (file.plan().serviceNeeds().kind() == ServiceNeeds.Kind.PRIMARY
+                && allStopped
+                && last != null
+                && stopped.contains(last)) {
+            // Only the last primary is sure to have every write.
+            return member.equals(last) ? needing(step, "last_primary", 1, List.of(member), file) : step;
         }
+
         if (!quorum.applies() || voters.total() < 2 || (quorum.isHeld() && quorum.isShortByCount())) {
             return step;
         }

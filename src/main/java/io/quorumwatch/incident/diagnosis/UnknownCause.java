@@ -79,7 +79,7 @@ final class UnknownCause {
     }
 
     /** A step that fits what was observed, or else the first step of the most severe condition. */
-    private static Step firstStep(CaseFile file, List<Verdict> conditions, Instant now) {
+    static Step firstStep(CaseFile file, List<Verdict> conditions, Instant now) {
         Step step = investigation(file, conditions, now);
         if (!step.remedy().equals(Cause.UNKNOWN)) {
             return step;
@@ -90,7 +90,7 @@ final class UnknownCause {
     }
 
     /** The specific step of the most severe condition that has one, or else a general one. */
-    static Step investigation(CaseFile file, List<Verdict> conditions, Instant now) {
+    private static Step investigation(CaseFile file, List<Verdict> conditions, Instant now) {
         List<Verdict> sorted = conditions.stream()
                 .sorted(new CauseGraph(file).mostSevereFirst())
                 .toList();

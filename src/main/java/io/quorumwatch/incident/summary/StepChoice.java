@@ -1,9 +1,11 @@
 package io.quorumwatch.incident.summary;
 
 import io.quorumwatch.bus.FirstStep;
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.incident.diagnosis.Cause;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,6 +18,8 @@ record StepChoice(IncidentSummary summary) {
         FENCING,
         /** Starting a member can overwrite the only good copy. */
         PROTECTS_DATA,
+        /** A member that is started cannot serve without it. */
+        RESTORES_DEPENDENCY,
         /** It says what the other way to restore service would lose, which a plain start does not. */
         COSTLY_CHOICE,
         RESTORES_SERVICE,
@@ -53,6 +57,11 @@ record StepChoice(IncidentSummary summary) {
                         || summary.causes().stream().anyMatch(other -> explains(other, Condition.MEMBER_DOWN)));
     }
 
+    /** What the agent cannot see explains no outage that is proven all the same. */
+    private boolean isOfAgentInOutage(RankedCause cause) {
+        return summary.service() == Impact.Service.NOT_SERVING && cause.cause().equals(Cause.WATCHER_CUT_OFF);
+    }
+
     private boolean pages(RankedCause cause) {
         return symptomsOf(cause).anyMatch(each -> each.severity().pages());
     }
@@ -61,24 +70,33 @@ record StepChoice(IncidentSummary summary) {
         return summary.symptoms().stream().filter(each -> cause.explains().contains(each.condition()));
     }
 
+    private static Urgency ofRestoring(FirstStep step) {
+        if (step.actions().stream().anyMatch(action -> !action.aspects().isEmpty())) {
+            return Urgency.RESTORES_DEPENDENCY;
+        }
+        return step.then().stream()
+                        .anyMatch(action ->
+                                action.losesWrites() && !action.members().isEmpty())
+                ? Urgency.COSTLY_CHOICE
+                : Urgency.RESTORES_SERVICE;
+    }
+
     private Urgency urgency(RankedCause cause) {
         FirstStep step = cause.firstStep();
         if (cause.recovered()) {
             return Urgency.ENDED;
         } else if (fences(cause)) {
             return Urgency.FENCING;
-        } else if (cause.cause().equals(Condition.OUTAGES_REPEATED.key()) || !summary.mayExplainImpact(cause)) {
+        } else if (cause.cause().equals(Condition.OUTAGES_REPEATED.key())
+                || !summary.mayExplainImpact(cause)
+                || isOfAgentInOutage(cause)) {
             return Urgency.SIDE_SYMPTOM;
         } else if (cause.guessed()) {
             return Urgency.GUESS;
         } else if (cause.equals(summary.cause()) && cause.explains().stream().anyMatch(summary::threatensData)) {
             return Urgency.PROTECTS_DATA;
         } else if (step != null && step.restores()) {
-            return step.then().stream()
-                            .anyMatch(action ->
-                                    action.losesWrites() && !action.members().isEmpty())
-                    ? Urgency.COSTLY_CHOICE
-                    : Urgency.RESTORES_SERVICE;
+            return ofRestoring(step);
         } else if (!pages(cause) && (pages(summary.cause()) || isChoreBesideFault(cause))) {
             return Urgency.SIDE_SYMPTOM;
         }

@@ -25,8 +25,13 @@ public final class SuccessorDiagnosis implements Diagnosis {
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         Leadership leadership = file.state().picture(now).leadership();
         MemberCase primary = file.member(leadership.last());
-        if (primary == null || primary.answers() || leadership.kind() != Leadership.Kind.NONE) {
+        if (primary == null || primary.answers() || leadership.exists()) {
             return List.of();
+        }
+        if (leadership.kind() != Leadership.Kind.NONE) {
+            // A missed scrape of a replica does not end the fault.
+            Fact unseen = Fact.unknown(() -> "whether a replica has been promoted");
+            return List.of(Hypothesis.likely(CAUSE, null, List.of(unseen), () -> Step.of(CAUSE, primary)));
         }
         List<MemberCase> replicas = file.committee().stream()
                 .filter(member -> member.answers() && member.claim().isInGroup())

@@ -292,7 +292,7 @@ causes:
     remedy:
       brief: "{crash-log} to see why it exits. Keep every {term:member}'s data."
       step: >-
-        {exit-log}. If each new {term:leader} fails on the same request, stop the client that sends it, or undo the last upgrade. Also check
+        {exit-log}. If each new {term:leader} fails on the same request, block the client that sends it, or undo the last upgrade. Also check
         the free disk space and memory. Keep every {term:member}'s data.
       action: {inspect: log}
       then: {inspect: [log, disk, memory], of: detail.crashing}
@@ -306,9 +306,9 @@ causes:
         step: Start {detail.all_needed}, because service needs each of them. {start}.
         action: {start: needed}
       - if: [detail.last_primary]
-        brief: Start {detail.needed_with_hosts} first. It was the {term:leader}, and the others may lack its latest writes.
+        brief: Start {detail.needed_with_hosts} first, because it was the {term:leader} and has the latest writes. Then start the others.
         step: Start {member} before the others, which may lack its latest writes. {start}.
-        action: {start: needed}
+        action: [{start: needed}, {start: absent}]
       - if: [detail.needed]
         brief: Start {detail.needed_with_hosts}.
         step: Start {detail.needed} to restore quorum. {start}.
@@ -817,7 +817,7 @@ remedies:
   unknown.departed:
     brief: &unknown-departed-brief Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
     step: "{detail.departed} is no longer in the agent's configuration. If that was intended, its conditions clear by themselves."
-    action: {inspect: status, of: voters}
+    action: {inspect: status, of: none}
   unknown.cluster-waiting:
     brief: *unknown-departed-brief
     step: The {term:cluster} does not serve yet. If that lasts, run `quorumwatch status {cluster}` to see why each {term:member} fails.

@@ -93,10 +93,10 @@ class HashicorpCausesTest {
     }
 
     @Test
-    void aRestartExcusesRejectedCredentialsForOneMinute() {
+    void aRestartExcusesRejectedCredentialsWhilePeersAcceptThem() {
         Case cluster = restartedAndRejecting();
         cluster.ranking().begins("member-restarted", LIKELY, "m3").doesNotName("credentials-rejected");
-        cluster.passes(60).ranking().begins("credentials-rejected", VERY_LIKELY, "m3");
+        cluster.passes(60).ranking().begins("member-restarted", LIKELY, "m3").doesNotName("credentials-rejected");
     }
 
     @Test

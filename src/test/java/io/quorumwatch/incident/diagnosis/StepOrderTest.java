@@ -66,7 +66,7 @@ class StepOrderTest {
                 .firesFor("m3", "member-down")
                 .fires("quorum-lost");
 
-        assertThat(step(cluster).actions()).containsExactly(Action.of(Action.Kind.START, List.of("m2")));
+        assertThat(step(cluster).actions()).startsWith(Action.of(Action.Kind.START, List.of("m2")));
     }
 
     private static FirstStep step(Case cluster) {
