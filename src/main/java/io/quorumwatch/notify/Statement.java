@@ -154,7 +154,7 @@ enum Statement {
             FirstStep first = cause.firstStep();
             // Only the text shows the refusal of an older agent's step, or of one that declares no restart.
             boolean refused =
-                    first == null || cause.restarts().isEmpty() ? !step.equals(cause.next()) : first.refused();
+                    (first == null || cause.restarts().isEmpty()) ? !step.equals(cause.next()) : first.refused();
             if (!refused) {
                 keys.add(DISRUPTIVE_STEP.key(fingerprint + " is not refused"));
             }

@@ -306,7 +306,7 @@ class EtcdRemediesIT {
             assertThat(first.path("cause").asText()).as("%s", first).isEqualTo(cause);
             assertThat(first.path("next").asText()).contains(text);
             // A refusal of the restart quotes the command that gives it, which is not a step to run.
-            return COMMAND.matcher(first.path("next").asText().replace(RestartObstacle.PREFIX, ""))
+            return COMMAND.matcher(RestartObstacle.removeFrom(first.path("next").asText()))
                     .results()
                     .map(match -> match.group(1))
                     .toList();

@@ -90,7 +90,7 @@ final class UnknownCause {
     }
 
     /** The specific step of the most severe condition that has one, or else a general one. */
-    private static Step investigation(CaseFile file, List<Verdict> conditions, Instant now) {
+    static Step investigation(CaseFile file, List<Verdict> conditions, Instant now) {
         List<Verdict> sorted = conditions.stream()
                 .sorted(new CauseGraph(file).mostSevereFirst())
                 .toList();

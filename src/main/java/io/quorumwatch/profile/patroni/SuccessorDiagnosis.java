@@ -25,14 +25,10 @@ public final class SuccessorDiagnosis implements Diagnosis {
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         Leadership leadership = file.state().picture(now).leadership();
         MemberCase primary = file.member(leadership.last());
-        if (primary == null || primary.answers() || leadership.exists()) {
+        if (primary == null || primary.answers() || !leadership.leaders().isEmpty()) {
             return List.of();
         }
-        if (leadership.kind() != Leadership.Kind.NONE) {
-            // A missed scrape of a replica does not end the fault.
-            Fact unseen = Fact.unknown(() -> "whether a replica has been promoted");
-            return List.of(Hypothesis.likely(CAUSE, null, List.of(unseen), () -> Step.of(CAUSE, primary)));
-        }
+
         List<MemberCase> replicas = file.committee().stream()
                 .filter(member -> member.answers() && member.claim().isInGroup())
                 .toList();
@@ -40,11 +36,15 @@ public final class SuccessorDiagnosis implements Diagnosis {
                 .flatMap(replica -> obstacle(replica, primary).stream())
                 .map(text -> Fact.observed(() -> text))
                 .toList();
-        if (replicas.isEmpty()
-                || obstacles.size() < replicas.size()
+        if (obstacles.size() < replicas.size()
+                || replicas.isEmpty()
+                || leadership.kind() != Leadership.Kind.NONE
                 || replicas.stream().anyMatch(replica -> signals(replica).get("locked") != 0)) {
-            return List.of();
+            // This proposes nothing, but only a primary ends the fault, and not a missed scrape of a replica.
+            Fact unseen = Fact.unknown(() -> "whether a replica can be promoted");
+            return List.of(Hypothesis.likely(CAUSE, null, List.of(unseen), () -> Step.of(CAUSE, primary)));
         }
+
         MemberCase candidate = Collections.min(
                 replicas,
                 Comparator.comparingDouble((MemberCase replica) -> lag(replica, primary))

@@ -483,7 +483,7 @@ causes:
       action: [{inspect: network}, {inspect: [cpu, memory]}]
   member-restarted:
     summary: A member restarted and is catching up.
-    proof: Its port refused connections within the last minute, and it now rejects credentials that it accepted before.
+    proof: Its port refused connections and it has since rejected credentials that it accepted before, for under a minute or while Consul or Nomad peers accept them.
     explains: [member-down, crash-loop, member-booting, connectivity, leadership, history, progress, rounds]
     remedy:
       brief: >-
