@@ -80,11 +80,11 @@ class MessageLengthTest {
         assertThat(FIRING).extracting(Sent::title).allMatch(title -> title.length() <= 130);
     }
 
-    /** An escalation may be the first message that its reader sees, so it repeats the step on purpose. */
+    
     @Test
     void fewUpdatesMostlyRepeatThePreviousMessage() {
         List<Sent> updates = FIRING.stream()
-                .filter(each -> each.text().startsWith("Updated") && !each.escalates())
+                .filter(each -> each.text().startsWith("Updated") )
                 .toList();
         long repeats = updates.stream().filter(Sent::mostlyRepeats).count();
         System.out.printf("%d of %d updates mostly repeat%n", repeats, updates.size());
@@ -113,9 +113,9 @@ class MessageLengthTest {
     }
 
     @Test
-    void anEscalationGivesItsStep() {
+    void anEscalationWithANewTitleGivesItsStep() {
         assertThat(FIRING)
-                .filteredOn(Sent::escalates)
+                .filteredOn(each -> each.escalates() && !each.previous().contains(each.title()))
                 .isNotEmpty()
                 .noneMatch(each -> each.text().contains("The step is unchanged"));
     }

@@ -188,13 +188,13 @@ class NewsTest {
     }
 
     @Test
-    void aWarningThatBecomesAPageRepeatsItsStep() {
+    void aWarningThatBecomesAPageSaysOnlyThat() {
         publish(Severity.WARNING, Service.SERVING, "m2");
         world.advance(200);
         publish(Severity.PAGE, Service.SERVING, "m2");
         world.advance(2);
 
-        assertThat(world.slack.last().json().encode()).contains("Updated (page)", "severity rose", "Start it.");
+        assertThat(world.slack.last().json().encode()).contains("Updated (page)", "severity rose", "step is unchanged");
     }
 
     @Test

@@ -91,7 +91,7 @@ public final class MessageComposer {
 
     /**
      * Returns the message without what the reader has from the previous one. A threat to data is always repeated, and so is a step that
-     * fences, or whose message may have scrolled away. A rise in severity leaves out nothing, because it may have a new reader.
+     * fences, or whose message may have scrolled away. A fault that has become more severe under a new title leaves out nothing.
      *
      * @param standsAlone whether it starts a thread, and so must leave out nothing
      */
@@ -106,7 +106,7 @@ public final class MessageComposer {
         if (message.equals(earlier) && rise == 0) {
             return message;
         }
-        boolean whole = standsAlone || rise > 0;
+        boolean whole = standsAlone || (rise > 0 && !message.title().equals(earlier.title()));
         List<String> kept = dataConditions().findAny().isPresent() || !hasRoomForFault() ? essentialFacts() : List.of();
         List<String> facts = new ArrayList<>(message.facts());
         facts.removeIf(fact -> !whole && earlier.facts().contains(fact) && !kept.contains(fact));
