@@ -1,5 +1,6 @@
 package io.quorumwatch.lab.zipnet;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
@@ -24,13 +25,16 @@ final class Committee implements Cluster {
     static final int SERVERS = 3;
 
     private static final int AGGREGATOR_INDEX = 9;
-    private static final int METRICS_BASE = 19100;
+    private static final AtomicInteger PORTS = new AtomicInteger(20_000);
     private static final Duration SHORT_TICKET = Duration.ofSeconds(100);
     private static final Duration LONG_TICKET = Duration.ofDays(30);
 
     private final Path program;
     private final Testbed testbed;
     private final long createdAt = Time.now();
+
+/** With the addresses of the previous committee, the agent would take this one for its new name. */
+private final int metricsBase = PORTS.addAndGet(100);
 
     /** Whether the next server to start gets a ticket that expires. Each start issues a new ticket. */
     private boolean shortTicket;
@@ -53,7 +57,7 @@ final class Committee implements Cluster {
         launch(
                 member,
                 "member",
-                "--with-aggregator",
+                "--with-aggregator", "--metrics-base=" + metricsBase,
                 "--round-period-ms=2000",
                 "--index=" + index(member),
                 "--ticket-ttl-secs=" + (shortTicket ? SHORT_TICKET : LONG_TICKET).toSeconds());
@@ -122,7 +126,7 @@ final class Committee implements Cluster {
     }
 
     private URI url(Host member) {
-        return URI.create("http://127.0.0.1:" + (METRICS_BASE + index(member)));
+        return URI.create("http://127.0.0.1:" + (metricsBase + index(member)));
     }
 
     private int index(Host member) {
