@@ -161,11 +161,13 @@ public final class Answers {
         return entry.everFine() ? Stream.empty() : unknown("needs more time to rule out: " + summary(verdict));
     }
 
+    /** A fault that can no longer be evaluated has not ended. */
     private Stream<Objection> whileFiring(VerdictEntry entry) {
+        if (!entry.hurts()) {
+            return Stream.empty();
+        }
         Verdict verdict = entry.verdict();
-        return entry.hurts() && verdict.firing() && values.isCurrent(entry)
-                ? firing(verdict, State.WARNING)
-                : Stream.empty();
+        return verdict.firing() && values.isCurrent(entry) ? firing(verdict, State.WARNING) : unlessFalse(entry);
     }
 
     private Stream<Objection> firing(Verdict verdict, State state) {
