@@ -13,8 +13,9 @@ causes:
     data-at-risk: true
     before: watcher-cut-off
     # Fencing must not wait for restart advice, so it declares no restart.
-    remedy: &split
-      - if: [healthy-majority]
+    remedy:
+      - &rejoin
+        if: [healthy-majority]
         brief: &split-brain-brief >-
           Stop {member} on {host} and keep its data, which has writes that the others lack. If you recovered it alone on purpose, stop the
           others instead.
@@ -24,7 +25,8 @@ causes:
         destructive: Give it their `bootstrap_expect`, join addresses and gossip key, move its data directory aside and start it.
         action: {stop: member}
         then: [{run: backup}, {run: replace-member, loses-writes: true}]
-      - brief: *split-brain-brief
+      - &stay-stopped
+        brief: *split-brain-brief
         step: *fence
         action: {stop: member}
   gossip-failing:
@@ -47,7 +49,13 @@ causes:
   connections-failing: {summary: "A running server does not accept new connections.", proven-by: []}
 
 remedies:
-  split-brain.stopped: *split
+  split-brain.stopped:
+    - <<: *rejoin
+      brief: Copy the data of {member}, and do not start it as it is. The full procedure then rejoins it, and loses the writes that only it has.
+      action: {run: backup}
+    - <<: *stay-stopped
+      brief: Copy the data of {member}, and leave it stopped. The full procedure says how to continue.
+      action: {run: backup}
   credentials-rejected:
     - if: [detail.accepted_before=true]
       brief: &credentials-rejected-brief >-

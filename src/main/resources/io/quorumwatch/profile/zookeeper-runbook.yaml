@@ -11,15 +11,17 @@ causes:
     data-at-risk: true
     before: watcher-cut-off
     # Fencing must not wait for restart advice, so it declares no restart.
-    remedy: &split
-      - if: [healthy-majority]
+    remedy:
+      - &rejoin
+        if: [healthy-majority]
         brief: &split-brain-brief >-
           Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
         backup: &fence Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
         destructive: Restore the `server.N` lines in its zoo.cfg, move its version-2 directories aside and start it.
         action: {stop: member}
         then: [{run: backup}, {run: replace-member, loses-writes: true}]
-      - brief: *split-brain-brief
+      - &stay-stopped
+        brief: *split-brain-brief
         step:
           - *fence
           - Restore the `server.N` lines in its zoo.cfg, but leave it stopped until the other servers are healthy.
@@ -41,7 +43,13 @@ causes:
       then: {inspect: data, of: voters}
 
 remedies:
-  split-brain.stopped: *split
+  split-brain.stopped:
+    - <<: *rejoin
+      brief: Copy the data of {member}, and do not start it as it is. The full procedure then rejoins it, and loses the writes that only it has.
+      action: {run: backup}
+    - <<: *stay-stopped
+      brief: Copy the data of {member}, and leave it stopped. The full procedure says how to continue.
+      action: {run: backup}
   wrong-url:
     step: >-
       Set the URL of {member} (now {url}) to its AdminServer, which listens on `admin.serverPort` (8080 by default). The client port does

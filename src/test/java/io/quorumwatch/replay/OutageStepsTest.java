@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** During a recorded outage, the message's step is the one that restores service. */
 @Tag("simulation")
@@ -98,6 +99,15 @@ class OutageStepsTest {
                                 .get(0)
                                 .aspects())
                         .isNotEqualTo(List.of(Aspect.AGENT)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {150, 152})
+    void aFencedMemberIsNotStartedAgain(int second) {
+        RankedCause urgent = urgent("findings/zookeeper/standalone", second);
+
+        assertThat(urgent.cause()).isEqualTo("split-brain");
+        assertThat(urgent.firstStep().actions()).extracting(Action::command).containsExactly("backup");
     }
 
     @Test

@@ -21,6 +21,9 @@ public final class Runbook {
     /** Suffix of the remedy that is appended to the leading cause of a firing condition. */
     public static final String NOTE = ".note";
 
+    /** Suffix of the step for a faulty member that has been stopped, and must not simply be started. */
+    public static final String STOPPED = ".stopped";
+
     /** Suffix of the follow-up for a cause that has ended. */
     public static final String RECOVERED = ".recovered";
 

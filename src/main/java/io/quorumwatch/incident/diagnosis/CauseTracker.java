@@ -129,6 +129,8 @@ public final class CauseTracker {
         List<Hypothesis> hypotheses = Diagnoses.of(file.plan().catalogue()).consider(file, now, barrier);
         hypotheses.addAll(new DcsDiagnosis(dcs).consider(file, now));
         hypotheses.removeIf(this::contradictsJournal);
+        hypotheses.removeIf(each -> isFencing(new CauseId(each.cause(), each.subject())));
+        tracked.keySet().stream().filter(this::isFencing).toList().forEach(tracked::remove);
         Proposal proposal = new Proposal(file, hypotheses, firing, now);
         proposal.candidates()
                 .forEach(each -> tracked.computeIfAbsent(each.id(), id -> new TrackedCause(each, file, now)));
@@ -151,6 +153,13 @@ public final class CauseTracker {
                                 cause.current().isPresent() && cause.current().basis() == Basis.INFERENCE)
                 && tracked.values().stream().anyMatch(cause -> !cause.isSteady(now));
         return competing;
+    }
+
+    /** The stop of a fenced member is no fault, so nothing may say to start it. */
+    private boolean isFencing(CauseId id) {
+        return id.cause().equals(Cause.MEMBER_STOPPED)
+                && tracked.values().stream()
+                        .anyMatch(cause -> !cause.id().equals(id) && cause.keepsStopped(id.subject()));
     }
 
     /** Whether it is offered only for conditions that no other cause explains. */

@@ -6,6 +6,7 @@ import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
+import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;
@@ -45,7 +46,9 @@ final class QuorumFacts {
         Picture picture = file.state().picture(now);
         Quorum quorum = picture.quorum();
         Voters voters = quorum.voters();
-        List<String> stopped = stopped(voters.configured());
+        List<String> stopped = stopped(voters.configured()).stream()
+                .filter(name -> !ranAlone(name, file))
+                .toList();
         String last = picture.leadership().last();
         boolean allStopped =
                 stopped.size() > 1 && stopped.size() == voters.configured().size();
@@ -67,6 +70,12 @@ final class QuorumFacts {
         return lost && needed > 0 && needed <= stopped.size() && stopped.contains(step.member())
                 ? needing(step, "needed", needed, stopped, file)
                 : step;
+    }
+
+    /** A member that last ran as a cluster of its own would do so again, and add no vote. */
+    private static boolean ranAlone(String name, CaseFile file) {
+        MemberCase member = file.member(name);
+        return member != null && member.history().observed().signals().isTrue("alone");
     }
 
     private static Step needing(Step step, String detail, int count, List<String> stopped, CaseFile file) {

@@ -3,6 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
@@ -84,6 +85,10 @@ final class TrackedCause {
                 && !best.basis().isProvisional();
         if (proposed != null && proposed.phase() == Phase.PRESENT && !weakened) {
             show(proposed, now);
+            MemberCase member = member();
+            if (member != null && member.gone() && keepsStopped(member.name())) {
+                current = current.in(Phase.PRESENT, Step.of(id().cause() + Runbook.STOPPED, member));
+            }
         } else {
             changedAt = current.phase() == Phase.PRESENT ? now : changedAt;
             current = recall(hypothesis, proposal.firing(), now);
@@ -192,6 +197,16 @@ final class TrackedCause {
                 .toList();
     }
 
+    /** Whether its member was fenced for this fault, which a plain start would bring back. */
+    boolean keepsStopped(@Nullable String subject) {
+        return subject != null
+                && subject.equals(id().subject())
+                && best.isProven()
+                && endedAt == null
+                && isSilent()
+                && file.runbook().remedies().containsKey(id().cause() + Runbook.STOPPED);
+    }
+
     private boolean isSilent() {
         MemberCase member = member();
         return member != null && member.looked() && !member.answers() && !ProcessFacts.respondsWithError(member);
@@ -203,8 +218,8 @@ final class TrackedCause {
         if (member == null) {
             return file.state().service(now).fails() ? Step.of("unknown.cluster-waiting") : null;
         }
-        if (evidenceGoneAt == null) {
-            String stopped = id().cause() + ".stopped";
+        if (evidenceGoneAt == null || keepsStopped(member.name())) {
+            String stopped = id().cause() + Runbook.STOPPED;
             return Step.of(file.runbook().remedies().containsKey(stopped) ? stopped : "unknown.unreachable", member);
         }
         Serving serving = file.state().serving(member.name(), now);

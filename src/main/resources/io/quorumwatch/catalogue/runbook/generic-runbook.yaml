@@ -483,7 +483,7 @@ causes:
       action: [{inspect: network}, {inspect: [cpu, memory]}]
   member-restarted:
     summary: A member restarted and is catching up.
-    proof: Its port refused connections and it has since rejected credentials that it accepted before, for under a minute or while Consul or Nomad peers accept them.
+    proof: Its port refused connections and it has since rejected credentials that it accepted before, for under a minute or while peers that replicate them accept them.
     explains: [member-down, crash-loop, member-booting, connectivity, leadership, history, progress, rounds]
     remedy:
       brief: >-

@@ -69,6 +69,20 @@ class StepOrderTest {
         assertThat(step(cluster).actions()).startsWith(Action.of(Action.Kind.START, List.of("m2")));
     }
 
+    @Test
+    void aFencedServerStaysStoppedAfterItsConditionHasCleared() {
+        Case cluster = Case.of("consul", 3).fires("own-cluster", "m3", Severity.PAGE, Map.of());
+        assertThat(step(cluster).actions()).containsExactly(Action.of(Action.Kind.STOP, List.of("m3")));
+
+        cluster.refuses("m3")
+                .passes(5)
+                .firesFor("m3", "member-down")
+                .calms("own-cluster", "m3")
+                .passes(120);
+
+        assertThat(step(cluster).actions()).extracting(Action::command).containsExactly("backup");
+    }
+
     private static FirstStep step(Case cluster) {
         return new MessageComposer(new IncidentSummary(cluster.ledger.evaluate(cluster.now()), cluster.plan()))
                 .urgentCause()
