@@ -1,5 +1,7 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.OnTopic;
 import io.quorumwatch.bus.Verdict;
 import java.util.Iterator;
@@ -57,7 +59,12 @@ public record TableChange(VerdictUpdate update, VerdictTable before, VerdictTabl
     private boolean isTransition(Verdict verdict) {
         VerdictEntry known = previous(verdict);
         return known == null
-                ? verdict.state() != verdict.previous()
+                ? verdict.state() != verdict.previous() || hasFirstReason(verdict)
                 : known.isChangedBy(verdict) || !known.verdict().reason().equals(verdict.reason());
     }
+
+    /** Every verdict starts as unknown for lack of a scrape, so another reason is a change. */
+private static boolean hasFirstReason(Verdict verdict) {
+ return verdict.state() == VerdictState.UNKNOWN && !verdict.reason().equals(UnknownReason.NOT_LOOKED_YET.word());
+}
 }
