@@ -37,7 +37,7 @@ causes:
     data-at-risk: true
     remedy:
       step: >-
-        Enable the interop filter's failsafe so that no more messages are accepted, then confirm that the block is replaced.
+        Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced.
         GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
       action: [{run: failsafe}, {inspect: data}]
 remedies:

@@ -39,7 +39,7 @@ checks:
     protocol: postgres
     port: *port
     when: writable
-    hint: create the role and the table quorumwatch, and give write-check its basic-auth
+    hint: write-check needs the role and the table quorumwatch, a line in pg_hba.conf and its basic-auth
     blind-spot: a hung or full disk, a frozen synchronous standby or used-up connection slots can stop all writes unnoticed
 
 limits:

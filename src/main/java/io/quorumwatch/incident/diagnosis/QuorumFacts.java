@@ -67,8 +67,12 @@ final class QuorumFacts {
         // A voter that only the agent cannot reach still votes.
         boolean lost = !voters.haveMajorityWithout(Presence::hasEnded) || file.stands(Condition.QUORUM_LOST);
         int needed = voters.shortfallWithout(voter -> !voter.runs() && voter.since() != null);
-        return lost && needed > 0 && needed <= stopped.size() && stopped.contains(step.member())
-                ? needing(step, "needed", needed, stopped, file)
+        List<String> stable = stopped.stream()
+                .filter(name -> !file.stands(Condition.CRASH_LOOP, name))
+                .toList();
+        List<String> choices = stable.size() >= needed ? stable : stopped;
+        return lost && needed > 0 && needed <= choices.size() && choices.contains(step.member())
+                ? needing(step, "needed", needed, choices, file)
                 : step;
     }
 

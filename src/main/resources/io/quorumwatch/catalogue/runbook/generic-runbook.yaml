@@ -265,10 +265,13 @@ causes:
     proof: The Kubernetes API.
     explains: &pod [member-down, crash-loop, member-booting, connections-failing, split-brain-risk, connectivity, leadership, history, progress, rounds]
     remedy:
-      brief: Raise the memory limit of {member}, or reduce its load. `kubectl describe pod -n {detail.namespace} {member}` shows the limit.
+      brief: >-
+        Reduce the load of {member}, or raise its memory limit (`kubectl describe pod -n {detail.namespace} {member}`). A new limit rolls
+        every pod, so hold the others until it serves.
       step: >-
         Compare the memory limit of {member} (`kubectl describe pod -n {detail.namespace} {member}`) with what it needs. Raise the limit, or
-        reduce the load. If it has no limit, its node ran out of memory.
+        reduce the load. If it has no limit, its node ran out of memory. A new limit rolls every pod: use the guard or
+        `updateStrategy: OnDelete`, so that no other pod goes before {member} serves.
       action: {repair: memory}
   pod-evicted:
     summary: The kubelet evicted a member's pod, because the pod or its node ran short of a resource.
