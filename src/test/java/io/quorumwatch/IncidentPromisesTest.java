@@ -239,7 +239,9 @@ class IncidentPromisesTest {
                     assertThat(cause.next())
                             .as(incident.id())
                             .contains(RestartObstacle.PREFIX)
-                            .containsAnyOf("First ", advice.explanation());
+                            // A step that restarts several members gives the reason of the first.
+                            .containsAnyOf(
+                                    "First ", advice.explanation().replaceFirst("^" + Pattern.quote(member), ""));
                     FirstStep first = cause.firstStep();
                     assertThat(first).as(cause.next()).isNotNull();
 

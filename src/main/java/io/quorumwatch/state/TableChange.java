@@ -1,9 +1,9 @@
 package io.quorumwatch.state;
 
-import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.OnTopic;
+import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ public record TableChange(VerdictUpdate update, VerdictTable before, VerdictTabl
     }
 
     /** Every verdict starts as unknown for lack of a scrape, so another reason is a change. */
-private static boolean hasFirstReason(Verdict verdict) {
- return verdict.state() == VerdictState.UNKNOWN && !verdict.reason().equals(UnknownReason.NOT_LOOKED_YET.word());
-}
+    private static boolean hasFirstReason(Verdict verdict) {
+        return verdict.state() == VerdictState.UNKNOWN && !verdict.reason().equals(UnknownReason.NOT_LOOKED_YET.word());
+    }
 }

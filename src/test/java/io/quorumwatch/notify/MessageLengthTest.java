@@ -18,8 +18,8 @@ class MessageLengthTest {
 
     private static final List<Sent> FIRING = new ArrayList<>();
 
-    /** A message, the sentences of its cluster's previous one, and whether it is more severe than that. */
-    private record Sent(String text, List<String> previous, boolean escalates) {
+    /** A message, and the sentences of its cluster's previous one. */
+    private record Sent(String text, List<String> previous) {
 
         String title() {
             return text.lines().findFirst().orElseThrow().split(": ", 2)[1];
@@ -42,17 +42,11 @@ class MessageLengthTest {
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/golden/messages"))) {
             for (Path file : files.toList()) {
                 Map<String, List<String>> latest = new HashMap<>();
-                Map<String, Integer> severities = new HashMap<>();
                 String[] entries = Files.readString(file).split("(?m)^ *\\d+ message: ", -1);
                 for (int i = 1; i < entries.length; i++) {
                     String text = entries[i].strip().replaceAll("\n +", "\n");
                     String cluster = text.split(": ", 2)[1].split(":? ", 2)[0];
-                    int severity = List.of("warning", "page", "critical").indexOf(text.split("[():]", 3)[1]);
-                    Sent sent = new Sent(
-                            text,
-                            latest.getOrDefault(cluster, List.of()),
-                            severity > severities.getOrDefault(cluster, severity));
-                    severities.put(cluster, severity);
+                    Sent sent = new Sent(text, latest.getOrDefault(cluster, List.of()));
                     latest.put(cluster, sent.sentences());
                     if (!text.startsWith("Resolved")) {
                         FIRING.add(sent);
@@ -80,11 +74,10 @@ class MessageLengthTest {
         assertThat(FIRING).extracting(Sent::title).allMatch(title -> title.length() <= 130);
     }
 
-    
     @Test
     void fewUpdatesMostlyRepeatThePreviousMessage() {
         List<Sent> updates = FIRING.stream()
-                .filter(each -> each.text().startsWith("Updated") )
+                .filter(each -> each.text().startsWith("Updated"))
                 .toList();
         long repeats = updates.stream().filter(Sent::mostlyRepeats).count();
         System.out.printf("%d of %d updates mostly repeat%n", repeats, updates.size());
@@ -110,14 +103,6 @@ class MessageLengthTest {
                 .filteredOn(each -> each.title().matches("\\S+ is down.*"))
                 .isNotEmpty()
                 .allSatisfy(each -> assertThat(each.text()).doesNotContainPattern("\\b(ended|Wait)\\b"));
-    }
-
-    @Test
-    void anEscalationWithANewTitleGivesItsStep() {
-        assertThat(FIRING)
-                .filteredOn(each -> each.escalates() && !each.previous().contains(each.title()))
-                .isNotEmpty()
-                .noneMatch(each -> each.text().contains("The step is unchanged"));
     }
 
     private static int words(Stream<String> texts) {

@@ -260,7 +260,8 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     String past() {
         RankedCause first = cause();
         if (!first.proven() || first.headline() == null) {
-            return pastSymptom();
+            // The downtime says more, and a symptom of the outage would contradict "is serving".
+            return durations().downMs() > 0 ? "" : pastSymptom();
         }
         // The headline of a cause that is a condition may have no past tense.
         return (first.explains().contains(first.cause()) ? "The alert was: " : "Earlier, ")

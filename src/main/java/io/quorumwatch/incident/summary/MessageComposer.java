@@ -91,7 +91,7 @@ public final class MessageComposer {
 
     /**
      * Returns the message without what the reader has from the previous one. A threat to data is always repeated, and so is a step that
-     * fences, or whose message may have scrolled away. A fault that has become more severe under a new title leaves out nothing.
+     * fences, or whose message may have scrolled away.
      *
      * @param standsAlone whether it starts a thread, and so must leave out nothing
      */
@@ -106,11 +106,11 @@ public final class MessageComposer {
         if (message.equals(earlier) && rise == 0) {
             return message;
         }
-        boolean whole = standsAlone || (rise > 0 && !message.title().equals(earlier.title()));
+
         List<String> kept = dataConditions().findAny().isPresent() || !hasRoomForFault() ? essentialFacts() : List.of();
         List<String> facts = new ArrayList<>(message.facts());
-        facts.removeIf(fact -> !whole && earlier.facts().contains(fact) && !kept.contains(fact));
-        facts.removeIf(fact -> !whole
+        facts.removeIf(fact -> !standsAlone && earlier.facts().contains(fact) && !kept.contains(fact));
+        facts.removeIf(fact -> !standsAlone
                 && fact.equals(pastOutage())
                 && before.durations().outages() == summary.durations().outages());
         if (rise != 0 && message.title().equals(earlier.title())) {
@@ -118,7 +118,7 @@ public final class MessageComposer {
                     + previous.severity().word() + ", and the incident has been open since "
                     + summary.facts().time(incident.openedAt()) + ".");
         }
-        boolean known = !whole
+        boolean known = !standsAlone
                 && message.step().equals(earlier.step())
                 && !new StepChoice(summary).fences(urgent)
                 && incident.at().isBefore(previous.at().plus(STILL_ON_SCREEN));

@@ -47,7 +47,7 @@ class GrayFailuresTest {
     void aMemberThatReceivesASnapshotIsWaitedFor() {
         Replayed run = Replayed.of("findings/etcd/snapshot-catch-up");
 
-        assertThat(onlyStep(run, 55, 153, "snapshot-in-transfer")).startsWith("Wait for m0");
+        assertThat(onlyStep(run, 55, 153, "snapshot-in-transfer")).startsWith("Let m0 receive");
         assertThat(run.incidentAt(END).resolved()).isTrue();
     }
 
