@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Holds back the evaluation of a new cluster until each member has been scraped. Before that, nearly every result would be unknown, and
+ * Holds back the evaluation of a new cluster until each voter has been scraped. Before that, nearly every result would be unknown, and
  * would be replaced a moment later.
  */
 final class FirstRound {
@@ -18,7 +18,7 @@ final class FirstRound {
 
     /** A failed scrape ends the wait, and so does a member's second one. */
     boolean endsWith(ClusterState state) {
-        return state.allScraped()
+        return areVotersScraped(state)
                 || !state.reading().seen()
                 || !scraped.add(state.reading().member());
     }
@@ -26,5 +26,12 @@ final class FirstRound {
     /** Once the round has begun, the next heartbeat is its timeout. */
     boolean endsAtHeartbeat() {
         return !scraped.isEmpty() || ++skippedHeartbeats > MAX_SKIPPED_HEARTBEATS;
+    }
+
+    /** Restart advice waits only for the voters, and must not take the lack of verdicts for the lack of faults. */
+    private static boolean areVotersScraped(ClusterState state) {
+        return state.members().stream()
+                .filter(member -> state.membership().voters().contains(member.name()))
+                .allMatch(member -> member.latest() != null || member.config().isKnownFromLogAlone());
     }
 }

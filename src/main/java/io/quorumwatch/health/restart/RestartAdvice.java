@@ -149,8 +149,7 @@ public record RestartAdvice(
             DcsHealth dcs,
             @Nullable Incident incident) {
         List<RankedCause> causes = incident == null ? List.of() : incident.causes();
-        return new RestartCheck(cluster.state(), RestartConditions.completed(cluster, now), causes, dcs, name, now)
-                .advise(notBefore);
+        return new RestartCheck(cluster.state(), cluster.verdicts(), causes, dcs, name, now).advise(notBefore);
     }
 
     static RestartAdvice of(ClusterState state, List<Verdict> verdicts, String name, Instant now) {

@@ -11,15 +11,11 @@ import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
-import io.quorumwatch.health.ClusterSnapshot;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the conditions that stand in the way of a restart. */
@@ -57,30 +53,6 @@ final class RestartConditions {
                 verdict -> verdict.state() == VerdictState.UNKNOWN
                         && VITAL.contains(verdict.concern())
                         && UnknownReason.countsAgainstHealth(verdict.reason()));
-    }
-
-    /** The cluster's verdicts. The conditions of a vital watcher that has not reported yet are unknown, and not absent. */
-    static List<Verdict> completed(ClusterSnapshot cluster, Instant now) {
-        WatchPlan plan = cluster.state().plan();
-        Set<Concern> silent = VITAL.stream()
-                .filter(concern -> plan.concerns().contains(concern)
-                        && cluster.table().entries(concern).isEmpty())
-                .collect(Collectors.toSet());
-        Stream<Verdict> missing = plan.enabled().stream()
-                .filter(spec -> silent.contains(spec.concern()))
-                .map(spec -> new Verdict(
-                        plan.watched(),
-                        spec.concern(),
-                        spec.key(),
-                        null,
-                        VerdictState.UNKNOWN,
-                        VerdictState.UNKNOWN,
-                        Severity.WARNING,
-                        now,
-                        now,
-                        UnknownReason.NOT_LOOKED_YET.word(),
-                        Map.of()));
-        return Stream.concat(cluster.verdicts().stream(), missing).toList();
     }
 
     /** Whether the failure of this one member can explain the condition. Doubts about the data or the majority never count as such. */
