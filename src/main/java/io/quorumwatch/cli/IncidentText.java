@@ -147,9 +147,9 @@ record IncidentText(PrintWriter out, Colour colour) {
         return isUnknown(cause) ? name + ", check " + whom + " first" : name + " on " + whom;
     }
 
-    /** The lines of a numbered list are indented like the first. */
+    /** The lines of a numbered list are indented like the first. Any other escaped line break stays escaped. */
     private static String step(JsonNode cause) {
-        return cause.path("next").asText().replace("\n", "\n" + " ".repeat(12));
+        return cause.path("next").asText().replaceAll("(\n|\\\\u000A(?=\\d+\\. ))", "\n" + " ".repeat(12));
     }
 
     private static boolean isUnknown(JsonNode cause) {
