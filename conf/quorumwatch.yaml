@@ -113,6 +113,8 @@ clusters:
       #bootstrap-delay: 3s
       # Required to detect missing clients.
       # e.g. expected-clients: 12
+      # When each attestation ticket expires, because zipnet does not export that.
+      # e.g. ticket-expiry: {server-1: "2027-01-15T22:00:00Z"}
       # Metric labels that select the committee. Defaults: the group is detected, the instance is the cluster name or the
       # only one exported, and any network matches.
       # e.g. group: 5d0c91e7a2

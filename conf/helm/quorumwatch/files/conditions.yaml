@@ -6,7 +6,7 @@ consul: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-mi
   history-diverging, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,
   member-not-serving, member-down, connections-failing, client-check-failing, certificate-expiring,
   member-booting, member-unstable, crash-loop, watcher-blind, cluster-not-ready, own-cluster,
-  gossip-failing, autopilot-unhealthy, leaders-falling, apply-backlog]
+  client-mode, gossip-failing, autopilot-unhealthy, leaders-falling, apply-backlog]
 etcd: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-fruitless,
   bond-missing, partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched,
   history-rewritten, history-diverging, history-lost, member-lagging, catch-up-stuck,

@@ -247,6 +247,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the agent''s own client check keeps failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A check is denied, locked, misconfigured, or fails while other clients write. It no longer detects outages. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchClientMode
+        expr: quorumwatch:condition_firing:alerting{condition="client-mode"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the server runs as a client agent, and cannot vote{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Its configuration lacks `server = true`. This text quotes default thresholds; the cluster's may differ. Set `server = true` in the configuration of the server on its host, and keep its data. It takes effect at the next start. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchClientRequestsSlow
         expr: quorumwatch:condition_firing:alerting{condition="client-requests-slow"}
         labels:
@@ -716,7 +723,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node executed an invalid cross-chain message{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The message failed validation on two separate fetches. The chain must replace the block that contains it. Enable the interop filter's failsafe so that no more messages are accepted, then confirm that the block is replaced. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The message failed validation on two separate fetches. The chain must replace the block that contains it. Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMessageUndeclared
         expr: quorumwatch:condition_firing:alerting{condition="message-undeclared"}
         labels:

@@ -94,7 +94,9 @@ public record RestartPolicy(
         /** The cluster does not serve, and the member presents an expired certificate. It may lead. */
         CERTIFICATE_EXPIRED,
         /** The cluster is down without a leader, and the member is proven to have hung for long. Its log must survive a restart. */
-        UNRESPONSIVE
+        UNRESPONSIVE,
+        /** The cluster has had no leader since about when the member restarted, although all voters run. Its log must survive a restart. */
+        MISCONFIGURED
     }
 
     /**
@@ -224,7 +226,9 @@ public record RestartPolicy(
                                         "certificate-expired",
                                         Fault.CERTIFICATE_EXPIRED,
                                         "unresponsive",
-                                        Fault.UNRESPONSIVE))
+                                        Fault.UNRESPONSIVE,
+                                        "misconfigured",
+                                        Fault.MISCONFIGURED))
                         : null,
                 refusals(item.get("refuse"), catalogue));
     }

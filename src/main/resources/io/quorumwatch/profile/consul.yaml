@@ -46,10 +46,10 @@ parameters:
   committee-size: {type: number}
 
 signals:
-  leads: [{request: self, field: /Stats/raft/state, equals: Leader}]
+  leads: [{request: self, field: /Stats/raft/state, equals: Leader, missing: 0}]
   hears-leader: [{request: self, field: /Stats/consul/leader_addr, how: present}]
   # The log is empty until the server has bootstrapped or joined a cluster.
-  in-group: [{request: self, field: /Stats/raft/last_log_index, above: 0}]
+  in-group: [{request: self, field: /Stats/raft/last_log_index, above: 0, missing: 0}]
   term: [{request: self, field: /Stats/raft/term}]
   # 0 after a restart, until the server hears a leader.
   commit-index: [{request: self, field: /Stats/raft/commit_index, zero-is-absent: true}]
@@ -71,6 +71,7 @@ signals:
         sum([to_number(Stats.serf_lan.failed), to_number(Stats.serf_lan.left), `1`]) >= to_number(Stats.serf_lan.members)))
         && length("$peers") > `1`
   # Its own gossip status: 2 is leaving, and 3 is left.
+  server-mode: [{request: self, field: /Config/Server, missing: 1}]
   leaving: [{request: self, query: "Member.Status == `2` || Member.Status == `3`"}]
   autopilot-healthy: [{request: autopilot, field: /Healthy, only-when-leading: true, by-one-member: true}]
 
@@ -87,6 +88,13 @@ peers:
   only-when-leading: true
   # Gossip can take this long to declare a server failed.
   refreshed-every: 20s
+
+restart-advice:
+  repair:
+    - fault: misconfigured
+      despite:
+        [member-down, member-booting, member-not-serving, no-serving-member, cluster-not-ready, bond-missing, partition, quorum-margin,
+         quorum-lost, leader-absent, gossip-failing, client-mode]
 
 charts:
   commits: {title: Entries committed per second, rate: commit-index}
@@ -112,6 +120,16 @@ rules:
     blind-spot: none
     summary: "{member} leads a cluster of its own"
     description: It has no Raft peers and accepts writes, while another server leads too.
+  client-mode:
+    value: server-mode
+    below: 1
+    for: {warning: 5s}
+    blind-spot: none
+    explains: [member-booting, member-not-serving, bond-missing, quorum-margin, quorum-lost, leader-absent]
+    summary: "{member} runs as a client agent, and cannot vote"
+    description: Its configuration lacks `server = true`.
+    remedy: Set `server = true` in the configuration of {member} on {host}, and keep its data. It takes effect at the next start.
+    action: {repair: configuration}
   gossip-failing:
     value: gossip-isolated
     above: 0

@@ -92,8 +92,8 @@ causes:
       - if: [database-full]
         unless: &data-in-doubt [corruption-alarm, revision-diverged, quorum-lost, leader-absent]
         brief: &database-full-brief >-
-          Stop any client that is filling the database. Then free space with the full procedure, which takes a backup and discards old
-          revisions.
+          If {member} has a lower quota than its peers, raise it. Otherwise stop any client that is filling the database, and free space with
+          the full procedure, which discards old revisions.
         intro: >-
           If --quota-backend-bytes is lower on {member} than on its peers, raise it and disarm the alarm. Otherwise free space in the
           database first.

@@ -174,10 +174,11 @@ charts:
 restart-advice:
   repair:
     - fault: unresponsive
-      despite:
+      despite: &of-an-outage
         [member-down, connections-failing, member-not-serving, no-serving-member, cluster-not-ready, watcher-blind, bond-missing, partition,
          quorum-margin, quorum-lost, leader-absent, election-fruitless, commit-frozen, proposals-failing, peer-round-trip-slow,
          grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]
+    - {fault: misconfigured, despite: *of-an-outage}
   refuse:
     - {signal: defragmenting, of: any, message: "{member} is defragmenting and serves no requests. This ends when it has finished."}
     - signal: peer-certificate-wrong-name

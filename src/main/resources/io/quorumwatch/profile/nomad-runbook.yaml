@@ -171,7 +171,7 @@ remedies:
     action: {inspect: [membership, process], of: none}
     then: {start: none}
   quorum-lost.first:
-    brief: Bring the missing voters back with their data and addresses. `quorumwatch status {cluster}` lists them.
+    brief: Bring the missing voters back with their data and former addresses. `nomad operator raft list-peers -stale` lists the voters.
     step: >-
       Run `nomad operator raft list-peers -stale` with a management token to list the voters, and bring the missing ones back with their data
       and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.

@@ -93,6 +93,13 @@ peers:
   # Gossip can take this long to declare a server failed.
   refreshed-every: 1m
 
+restart-advice:
+  repair:
+    - fault: misconfigured
+      despite:
+        [member-down, member-booting, member-not-serving, no-serving-member, cluster-not-ready, bond-missing, partition, quorum-margin,
+         quorum-lost, leader-absent]
+
 charts:
   commits: {title: Entries committed per second, rate: commit-index}
 

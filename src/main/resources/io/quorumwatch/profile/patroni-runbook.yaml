@@ -72,7 +72,9 @@ causes:
         brief: Bring {member} on {host} back. If you cannot, fail over with the full procedure, which loses {detail.loss}.
         intro: Bring {member} on {host} back, which loses nothing. Only if you cannot, fail over, which loses {detail.loss}.
         backup: Make sure that {host} is off or runs no PostgreSQL. Keep its disk as a backup, and copy that before {member} rejoins.
-        destructive: Run `patronictl failover --candidate {detail.candidate}`, and check the result with `patronictl list`.
+        destructive: >-
+          If {detail.candidate} has the tag `nofailover` or `failover_priority: 0`, remove it, reload its Patroni and allow 20 s for a promotion.
+          If there is still no primary, run `patronictl failover --candidate {detail.candidate}`, and check the result with `patronictl list`.
         action: {start: member}
         then: [{stop: member}, {run: failover, of: detail.candidate, loses-writes: true}]
       - step: Bring {member} on {host} back. A failover would lose {detail.loss}.

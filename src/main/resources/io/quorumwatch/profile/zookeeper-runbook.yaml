@@ -57,7 +57,7 @@ remedies:
     action: {repair: agent}
   network-partition:
     - if: [detail.cut_off=true, detail.majority=true]
-      brief: Check the network and the firewall between {detail.between}. If they are fine, check the disk of {member} (`df`).
+      brief: Check the election and quorum ports (usually 3888 and 2888) between {detail.between}. If they are fine, check the disk of {member} (`df`).
       check:
         - &sides >-
           Check the network between the {detail.sides}: both ports of each `server.N` line in zoo.cfg, usually 2888 and 3888. If they
@@ -66,11 +66,11 @@ remedies:
       step: &majority Do not restart servers on the majority side.
       action: [{inspect: network, of: voters}, {inspect: disk}]
     - if: [detail.majority=true]
-      brief: Check the network and the firewall between {detail.between}.
+      brief: Check the election and quorum ports (usually 3888 and 2888) between {detail.between}.
       check: *sides
       step: *majority
       action: {inspect: [network, log], of: voters}
-    - brief: Check the network and the firewall between {detail.between}. If they are fine, check every disk (`df`).
+    - brief: Check the election and quorum ports (usually 3888 and 2888) between {detail.between}. If they are fine, check every disk (`df`).
       check:
         - *sides
         - "If they are connected, check every transaction log disk with `df`, because a leader that cannot write steps down."

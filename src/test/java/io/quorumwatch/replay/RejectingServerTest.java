@@ -33,7 +33,7 @@ class RejectingServerTest {
 
         assertThat(reportsSince(run, "2026-12-26T19:47:54Z"))
                 .allMatch(incident -> incident.firstCause().next().contains("keep clients away"));
-        assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("credentials-rejected");
+        assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("member-restarted");
     }
 
     @Test

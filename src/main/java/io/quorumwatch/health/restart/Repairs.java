@@ -11,6 +11,9 @@ import io.quorumwatch.catalogue.RestartPolicy.Repair;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Service;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -22,6 +25,9 @@ record Repairs(
         RestartConditions conditions,
         Recommendation recommendation,
         Instant now) {
+
+    /** A rollout takes the quorum only with a later member than its first. */
+    private static final Duration ROLLOUT = Duration.ofMinutes(10);
 
     Optional<Repair> needed() {
         return RestartPolicy.of(state.plan().catalogue()).repairs().stream()
@@ -41,6 +47,10 @@ record Repairs(
      */
     boolean tolerates(Repair repair, Verdict verdict) {
         if (repair.despite().contains(verdict.condition())) {
+            return true;
+        }
+        if (repair.fault() == Fault.MISCONFIGURED && verdict.state() == VerdictState.UNKNOWN) {
+            // Most conditions cannot be evaluated without a leader.
             return true;
         }
         boolean hiddenByCrash = verdict.state() == VerdictState.UNKNOWN
@@ -64,7 +74,24 @@ record Repairs(
                 && !now.isBefore(quorum.targetFailureConfirmedAt());
     }
 
+    /** Only another restart undoes a bad change, and there is no service left to protect. A member that kept running is not risked. */
+    private boolean restartedIntoAnOutage() {
+        Service service = state.service(now);
+        Instant startedAt = target.lifecycle().startedAt();
+        Instant downSince = service.since();
+        return service.reason() == Service.Reason.NO_LEADER
+                && startedAt != null
+                && downSince != null
+                && startedAt.isAfter(downSince.minus(ROLLOUT))
+                && !now.isBefore(Instants.later(startedAt, downSince).plus(RestartQuorum.LASTING_FAILURE))
+                && state.leaders(now).isEmpty()
+                && quorum.voters().stream().noneMatch(ObservedMember::stopped);
+    }
+
     private boolean needs(Repair repair) {
+        if (repair.fault() == Fault.MISCONFIGURED) {
+            return restartedIntoAnOutage();
+        }
         if (repair.fault() == Fault.CERTIFICATE_EXPIRED) {
             // A peer may be starting or crashing, because it cannot join before this member has a valid certificate.
             return presentsExpiredCertificate()

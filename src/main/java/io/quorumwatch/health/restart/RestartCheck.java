@@ -235,6 +235,12 @@ final class RestartCheck {
         if (repairs.presentsExpiredCertificate()) {
             warnings.add("Renew the certificates of all members first: the agent cannot see their files.");
         }
+        if (repairs.needed()
+                .filter(repair -> repair.fault() == RestartPolicy.Fault.MISCONFIGURED)
+                .isPresent()) {
+            warnings.add(
+                    "Restart it only to undo or correct a change, and keep its data. If it is still loading that, let it finish.");
+        }
         declaredWarnings()
                 .forEach(warning -> warnings.add(state.plan().text().render(warning.message(), target.name())));
         if (causesOutage) {

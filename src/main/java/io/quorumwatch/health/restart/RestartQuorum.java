@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class RestartQuorum {
 
     /** A shorter failure may be one flap. A restart would erase the member's history, and hide that the next one is due. */
-    private static final Duration LASTING_FAILURE = Duration.ofSeconds(30);
+    static final Duration LASTING_FAILURE = Duration.ofSeconds(30);
 
     private static final String LEARNER_ROLE = "learner";
     private static final String START_FAILED = "start-failed";

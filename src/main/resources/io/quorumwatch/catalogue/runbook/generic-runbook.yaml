@@ -490,7 +490,7 @@ causes:
     explains: [member-down, crash-loop, member-booting, connectivity, leadership, history, progress, rounds]
     remedy:
       brief: >-
-        {crash-log} to see why it restarted.
+        {crash-log} to see why it restarted. If it came back with other settings, suspect those.
       check: To find out why it restarted, {exit-log}.
       action: {inspect: log}
   disk-slow:

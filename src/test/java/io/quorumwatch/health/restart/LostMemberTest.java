@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults of built-in profiles that no recording has. {@code server-1} leads, and commits an entry each second. */
 class LostMemberTest {
@@ -58,6 +60,31 @@ class LostMemberTest {
                 .contains("server-3 has failed to start")
                 .doesNotContain("still starting");
         assertThat(advice("server-3").reason()).isEqualTo(Reason.ALREADY_FAILING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd", "consul", "nomad"})
+    void aMemberThatRestartedIntoAnOutageMayRestartAgain(String profile) {
+        watch(profile);
+        BiFunction<Integer, Reading, Reading> leaderless = (member, reading) ->
+                reading.with(Signal.LEADS, 0).with(Signal.HEARS_LEADER, 0).with(Signal.COMMIT_INDEX, 103);
+        run(
+                1,
+                leaderless.andThen(reading -> new Reading(
+                        reading.member(),
+                        reading.role(),
+                        reading.at(),
+                        reading.signals(),
+                        reading.links(),
+                        !reading.member().equals("server-3"))));
+        run(20, leaderless);
+        assertThat(advice("server-1").safe())
+                .as("while an election may succeed")
+                .isFalse();
+
+        run(20, leaderless);
+        assertThat(advice("server-1").reason()).isEqualTo(Reason.REPAIRS_MEMBER);
+        assertThat(advice("server-3").safe()).as("the member that kept running").isFalse();
     }
 
     private void watch(String profile) {

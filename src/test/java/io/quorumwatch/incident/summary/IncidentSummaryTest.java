@@ -234,8 +234,7 @@ class IncidentSummaryTest {
         durations = new Durations(30_000, 30_000);
 
         IncidentSummary summary = new IncidentSummary(incident(), PLAN);
-        assertThat(summary.text())
-                .isEqualTo("kv is serving again after 30 s. The alert was: the cluster has lost quorum.");
+        assertThat(summary.text()).isEqualTo("kv is serving again after 30 s.");
         assertThat(summary.otherSymptoms()).isEmpty();
     }
 
