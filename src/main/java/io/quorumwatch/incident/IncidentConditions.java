@@ -144,7 +144,7 @@ final class IncidentConditions {
      * is known. If it stays unknown, the cluster pages as unseen.
      */
     private boolean awaitsService(Verdict verdict, Instant now) {
-        if (!isNewPartitionPage(verdict)) {
+        if (outage != null || !isNewPartitionPage(verdict)) {
             return false;
         }
         ClusterState cluster = file.state();
