@@ -2,6 +2,7 @@ package io.quorumwatch.fleet;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +17,9 @@ final class IncidentReplica {
     private @Nullable String publishedVersion;
     private boolean stale;
 
+    /** It outlives its incident, because the agent that reports the next outage may not have seen this one. */
+    private @Nullable Outage latestOutage;
+
     /** Incidents that subscribers know as open, by id. There are several after a split has healed. */
     private final Map<String, Incident> publishedOpen = new LinkedHashMap<>();
 
@@ -25,7 +29,23 @@ final class IncidentReplica {
     }
 
     void set(@Nullable SharedIncident next) {
-        current = next;
+        rememberOutage();
+        Outage begun = next == null || (latestOutage != null && latestOutage.open())
+                ? null
+                : SharedOutage.openIn(next.incident());
+        current = next == null || begun == null || latestOutage == null
+                ? next
+                : new SharedIncident(
+                        next.incident().withOutage(begun.after(latestOutage)),
+                        next.revision(),
+                        next.source(),
+                        next.verdicts(),
+                        next.closed());
+    }
+
+    private void rememberOutage() {
+        Outage outage = current == null ? null : Outage.of(current.incident());
+        latestOutage = outage == null ? latestOutage : outage;
     }
 
     void restore(Incident open, List<Verdict> verdicts) {
@@ -58,6 +78,7 @@ final class IncidentReplica {
     }
 
     void merge(List<SharedIncident> copies) {
+        rememberOutage();
         SharedIncident theirs = copies.stream().reduce(SharedIncident::merge).orElse(null);
         if (theirs != null) {
             if (current == null) {

@@ -148,7 +148,14 @@ final class SharedCluster {
         }
         publish(rank, own, now);
         boolean relay = rank == 0 || ownership.watch() != null;
-        return new ClusterEntry(spec, own, relay ? incident.current() : null, deliveries.receipts(relay));
+        return new ClusterEntry(
+                spec, own, relay || isForgotten(entries) ? incident.current() : null, deliveries.receipts(relay));
+    }
+
+    /** Whether the notifier lacks the last resolved incident, as after losing its disk. The next outage would reuse that one's alert. */
+    private boolean isForgotten(Map<String, ClusterEntry> entries) {
+        return !hasOpenIncident()
+                && entries.getOrDefault(notifiers().get(0), ClusterEntry.EMPTY).incident() == null;
     }
 
     private void assign(Map<String, AgentStatus> live, Map<String, ClusterEntry> entries, long nanos) {

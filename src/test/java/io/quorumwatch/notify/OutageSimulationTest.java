@@ -42,7 +42,7 @@ class OutageSimulationTest {
     private static final int FLAP_SECONDS = 120;
 
     private static final List<Integer> REGRESSIONS =
-            List.of(33, 57, 63, 88, 107, 113, 214, 247, 732, 1177, 2082, 3543, 5557);
+            List.of(33, 57, 63, 88, 107, 113, 214, 247, 732, 1177, 2082, 2141, 3543, 5557);
 
     private OutageSimulation simulation;
     private int outages;
