@@ -145,7 +145,7 @@ final class CauseReport {
             }
         }
 
-        Optional<Step> check = outage.checkBefore(causes.get(0), parts.get(0));
+        Optional<Step> check = lossUnderGuess(group).or(() -> outage.checkBefore(causes.get(0), parts.get(0)));
         if (check.isPresent()) {
             parts.add(0, renderer.render(check.get()));
             return new Procedure(Instruction.join(parts), firstSteps.of(check.get(), noted), false);
@@ -157,6 +157,16 @@ final class CauseReport {
                 .toList();
         Instruction brief = firstSteps.of(first, alike, noted);
         return new Procedure(Instruction.join(parts), brief, outage.restores(causes.get(0), brief));
+    }
+
+    /** The check for a guess must not come before the step that limits a loss of data. */
+    private static Optional<Step> lossUnderGuess(List<Entry> group) {
+        return group.stream()
+                .filter(entry -> !mayAct(entry.cause()))
+                .flatMap(entry -> entry.leads().stream())
+                .filter(Condition.HISTORY_REWRITTEN::isOf)
+                .findFirst()
+                .map(verdict -> Step.about(verdict.condition() + Runbook.FIRST, verdict));
     }
 
     /** The profile protects the member's role, such as Netsy's Elector, so its peers restart before it. */

@@ -9,6 +9,7 @@ import io.quorumwatch.incident.diagnosis.Cause;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Orders the steps of an incident's causes. A message shows only the first. */
 record StepChoice(IncidentSummary summary) {
@@ -81,9 +82,19 @@ record StepChoice(IncidentSummary summary) {
                 : Urgency.RESTORES_SERVICE;
     }
 
+    /** Lost entries need this step, even if their cause is only a guess or has ended. */
+    private boolean limitsLoss(@Nullable FirstStep step) {
+        return step != null
+                && step.actions().stream().anyMatch(action -> "pause-writes".equals(action.command()))
+                && summary.incident().conditions().stream()
+                        .anyMatch(each -> each.firing() && each.condition().equals(Condition.HISTORY_REWRITTEN.key()));
+    }
+
     private Urgency urgency(RankedCause cause) {
         FirstStep step = cause.firstStep();
-        if (cause.recovered()) {
+        if (!fences(cause) && limitsLoss(step)) {
+            return Urgency.PROTECTS_DATA;
+        } else if (cause.recovered()) {
             return Urgency.ENDED;
         } else if (fences(cause)) {
             return Urgency.FENCING;
