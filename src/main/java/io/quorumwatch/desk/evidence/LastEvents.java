@@ -2,6 +2,7 @@ package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ public final class LastEvents {
 
     private final Map<EventKind, Instant> times = new EnumMap<>(EventKind.class);
 
+    private final Map<EventKind, Instant> seriesStarts = new EnumMap<>(EventKind.class);
     private final Map<String, LogEvent> byName = new HashMap<>();
 
     /** Lines in which a member speaks of another, when they name one. */
@@ -29,6 +31,9 @@ public final class LastEvents {
     public void note(LogEvent event) {
         byName.merge(event.name(), event, (previous, next) -> next.at().isBefore(previous.at()) ? previous : next);
         Instant known = times.get(event.kind());
+        if (known == null || event.at().isAfter(known.plus(Timing.SOON))) {
+            seriesStarts.put(event.kind(), event.at());
+        }
         if (known == null || event.at().isAfter(known)) {
             times.put(event.kind(), event.at());
         }
@@ -43,6 +48,11 @@ public final class LastEvents {
     @Nullable
     public Instant last(EventKind kind) {
         return times.get(kind);
+    }
+
+    /** Whether the latest series of such events, without a long gap between them, began before this time. */
+    public boolean beganBefore(EventKind kind, Instant time) {
+        return seriesStarts.getOrDefault(kind, Instant.MAX).isBefore(time);
     }
 
     /** Whether one was written at most this long ago. */

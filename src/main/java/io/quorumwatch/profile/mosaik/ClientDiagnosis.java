@@ -13,6 +13,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +27,9 @@ public final class ClientDiagnosis implements Diagnosis {
 
     private static final String ABSENT = "clients-absent";
     private static final String NOT_REPLICATED = "client-bundles-not-replicated";
+
+    /** How long a registration may take to reach the servers. */
+    private static final Duration REPLICATION = Duration.ofSeconds(5);
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
@@ -45,8 +49,14 @@ public final class ClientDiagnosis implements Diagnosis {
                 () -> "fewer clients are registered than expected",
                 () -> "no shortage of clients is known");
         // Registrations from before the last round are reflected in the registry that this round used.
-        Optional<LogEvent> registration =
-                CommitteeFacts.loggedAfter(file, EventKind.CLIENT_REGISTERED, lastRound(file, now));
+        Optional<LogEvent> registration = CommitteeFacts.loggedAfter(
+                        file, EventKind.CLIENT_REGISTERED, lastRound(file, now))
+                .filter(event -> Objects.requireNonNull(file.member(event.member()))
+                        .events()
+                        .beganBefore(
+                                event.kind(),
+                                now.minus(REPLICATION)
+                                        .minus(file.plan().cluster().pollEvery())));
         Fact waiting = clientsWaiting(file, registered, registration);
         List<Fact> unreplicated = new ArrayList<>(common);
         unreplicated.add(waiting);
