@@ -36,5 +36,5 @@ questions:
     ask: Does replication keep up?
     given: service
     conditions: [member-lagging]
-    also: [partition, bond-missing, catch-up-stuck, commit-frozen, history-diverging]
+    also: [partition, bond-missing, catch-up-stuck, commit-frozen, history-diverging, history-rewritten]
     figures: ["lag {lag}"]

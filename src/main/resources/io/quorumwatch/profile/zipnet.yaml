@@ -40,7 +40,9 @@ questions:
     ask: Is the committee healthy?
     proof: members
     conditions: [leader-absent, leader-multiple, partition, bond-missing, member-lagging]
-    also: [rival-leader, leader-churn, bond-flapping, server-registry-incomplete, server-unwatched, attestation-expiring]
+    also:
+      [history-rewritten, history-diverging, commit-frozen, rival-leader, leader-churn, bond-flapping,
+       server-registry-incomplete, server-unwatched, attestation-expiring]
     figures: ["{leader}", "{links} bonds", "lag {lag}", every server is needed]
   clients:
     ask: Do clients arrive?
@@ -105,7 +107,6 @@ restarts: none
 remedies:
   attestation-expiring.note:
     - if: [detail.parameter]
-      brief: Then update ticket-expiry and reload the agent.
       step: This time is from the parameter ticket-expiry. Once the ticket is renewed, update it and reload the agent.
       action: {repair: agent}
 

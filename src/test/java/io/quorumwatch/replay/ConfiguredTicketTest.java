@@ -46,6 +46,9 @@ class ConfiguredTicketTest {
                 .extracting(Verdict::subject)
                 .containsOnly("server-1");
         assertThat(replayed.incidentAt(20).firstCause().next()).contains("ticket-expiry");
+        assertThat(replayed.incidentAt(20).firstCause().firstStep().text())
+                .contains("server-1")
+                .doesNotContain("ticket-expiry");
     }
 
     @Test

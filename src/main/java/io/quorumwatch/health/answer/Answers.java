@@ -101,7 +101,12 @@ public final class Answers {
                 .map(Objection::state)
                 .max(Comparator.naturalOrder())
                 .orElse(State.YES);
-        if (state == State.YES && given != null && (given.state() == State.NO || given.state() == State.UNKNOWN)) {
+        boolean unexplained = state == State.YES
+                || (objections.stream()
+                                .filter(each -> each.state() == state)
+                                .allMatch(each -> each.text().isEmpty())
+                        && new FigureText(cluster, now).of(question).isEmpty());
+        if (unexplained && given != null && (given.state() == State.NO || given.state() == State.UNKNOWN)) {
             return new Answer(
                     question,
                     State.UNKNOWN,
@@ -239,7 +244,9 @@ public final class Answers {
             case ONE -> Stream.empty();
             case SEVERAL -> objection(State.NO, "there is more than one " + term("leader"));
             case NONE -> objection(State.NO, "there is no " + term("leader"));
-            case HIDDEN, UNKNOWN -> unknown("needs a response from the " + term("leader"));
+            case HIDDEN, UNKNOWN ->
+                unknown("needs a response from more " + term("members") + ", because none that responds is the "
+                        + term("leader"));
         };
     }
 
@@ -274,7 +281,10 @@ public final class Answers {
                         + Objects.requireNonNullElse(verdict.subject(), "more " + term("members"))
                                 .replace("->", " and ");
             case NO_MEMBERS, MAJORITY_UNSEEN -> "needs a response from more " + term("members");
-            case LEADER_UNKNOWN, NO_SINGLE_LEADER -> "needs a single known " + term("leader");
+            case LEADER_UNKNOWN, NO_SINGLE_LEADER ->
+                cluster.state().soleLeader(now) == null
+                        ? "needs a single known " + term("leader")
+                        : "needs more data from the new " + term("leader");
             case BOOTING -> "needs the " + term("members") + " to finish starting";
             case NO_COMMIT_YET -> "needs a first commit";
             case BACKFILLING -> "needs the scan of earlier blocks to finish";
