@@ -42,7 +42,7 @@ class OutageSimulationTest {
     private static final int FLAP_SECONDS = 120;
 
     private static final List<Integer> REGRESSIONS =
-            List.of(33, 57, 63, 88, 107, 113, 214, 247, 732, 1177, 2082, 2141, 3543, 5557);
+            List.of(33, 57, 63, 88, 107, 113, 214, 247, 732, 1177, 2082, 2141, 3543, 4447, 5557);
 
     private OutageSimulation simulation;
     private int outages;
@@ -166,9 +166,14 @@ class OutageSimulationTest {
             simulation.phase("partition", simulation.etcd::partition, downSeconds);
             up(upSeconds);
         }
+        // Late scrapes can miss every moment of service. That is a lasting outage, which wakes the person again.
+        boolean seemedToLast = simulation.isDisturbed()
+                && simulation.evaluations().stream()
+                        .flatMap(each -> each.snapshot().state().timeline().downtimes().stream())
+                        .anyMatch(downtime -> downtime.length().toSeconds() >= FLAP_SECONDS);
         assertThat(simulation.wakeUps(Instant.MIN))
                 .as("an intermittent fault")
-                .allMatch(count -> count == 1 || count == 2);
+                .allMatch(count -> count >= 1 && count <= (seemedToLast ? 3 : 2));
     }
 
     private void relapses(int upSeconds) {
