@@ -283,7 +283,7 @@ final class PatroniNodes implements Cluster, Records {
 
     @Override
     public void run(String command, List<Host> members) {
-        if (command.equals("failover")) {
+        if (command.equals("failover") && leader().isEmpty()) {
             // Without a candidate in the step, patronictl offers the replicas that run.
             Host candidate = Stream.concat(members.stream(), testbed.hosts().stream())
                     .filter(Host::isRunning)

@@ -1,6 +1,5 @@
 package io.quorumwatch.lab.zipnet;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** A committee, its aggregator and a relay. All run in the lab's own network namespace, because they listen on the loopback address. */
@@ -33,8 +33,8 @@ final class Committee implements Cluster {
     private final Testbed testbed;
     private final long createdAt = Time.now();
 
-/** With the addresses of the previous committee, the agent would take this one for its new name. */
-private final int metricsBase = PORTS.addAndGet(100);
+    /** With the addresses of the previous committee, the agent would take this one for its new name. */
+    private final int metricsBase = PORTS.addAndGet(100);
 
     /** Whether the next server to start gets a ticket that expires. Each start issues a new ticket. */
     private boolean shortTicket;
@@ -57,7 +57,8 @@ private final int metricsBase = PORTS.addAndGet(100);
         launch(
                 member,
                 "member",
-                "--with-aggregator", "--metrics-base=" + metricsBase,
+                "--with-aggregator",
+                "--metrics-base=" + metricsBase,
                 "--round-period-ms=2000",
                 "--index=" + index(member),
                 "--ticket-ttl-secs=" + (shortTicket ? SHORT_TICKET : LONG_TICKET).toSeconds());
