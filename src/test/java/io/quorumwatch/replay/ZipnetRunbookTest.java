@@ -43,6 +43,22 @@ class ZipnetRunbookTest {
     }
 
     @Test
+    void aRegistrationCountsAsLostOnlyOnceItHadTimeToReplicate() {
+        instance.progress = Progress.NOT_OPENED;
+        instance.clientBundles = 0;
+        instance.run(45);
+        instance.log("aggregator", "INFO", "registering client bundle");
+        instance.run(2);
+        assertThat(incident().firstCause().supporting()).noneMatch(fact -> fact.contains("registering client"));
+
+        for (int retry = 0; retry < 6; retry++) {
+            instance.log("aggregator", "INFO", "registering client bundle");
+            instance.run(2);
+        }
+        assertThat(incident().firstCause().supporting()).anyMatch(fact -> fact.contains("registering client"));
+    }
+
+    @Test
     void runningClientsThatTheAggregatorNeverRegisters() {
         instance.progress = Progress.NOT_OPENED;
         instance.clientBundles = 0;

@@ -2,6 +2,7 @@ package io.quorumwatch.incident.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
@@ -288,6 +289,33 @@ class IncidentSummaryTest {
         assertThat(Prose.about("the node is sealed", List.of("n1", "n2"))).isEqualTo("each of n1 and n2 is sealed");
         assertThat(Prose.about("a member's ticket expires", List.of("n1"))).isEqualTo("n1's ticket expires");
         assertThat(Prose.about("the members differ", List.of("m"))).isEqualTo("the members differ (m)");
+    }
+
+    @Test
+    void theStepForLostEntriesComesBeforeAGuessEvenIfItsCauseHasEnded() {
+        conditions = List.of("history-rewritten", "member-lagging");
+        List<String> none = List.of();
+        Action pause = new Action(Action.Kind.RUN, none, 0, List.of(), "pause-writes", false, false);
+        FirstStep step = new FirstStep("Stop the clients that write.", false, false, List.of(pause), List.of());
+        RankedCause ended = new RankedCause(
+                "member-stopped",
+                Likelihood.LIKELY,
+                List.of("m1"),
+                none,
+                none,
+                none,
+                step.text(),
+                List.of("history-rewritten"),
+                true,
+                "m1 stopped",
+                false,
+                false,
+                none,
+                true,
+                step);
+        causes = List.of(cause("member-starved", "m1 is starved", "member-lagging", "m1"), ended);
+
+        assertThat(message().step()).isEqualTo(step.text());
     }
 
     private void add(Kind kind, String detail, String... members) {
