@@ -30,17 +30,20 @@ final class IncidentReplica {
 
     void set(@Nullable SharedIncident next) {
         rememberOutage();
-        Outage begun = next == null || (latestOutage != null && latestOutage.open())
-                ? null
-                : SharedOutage.openIn(next.incident());
-        current = next == null || begun == null || latestOutage == null
-                ? next
-                : new SharedIncident(
-                        next.incident().withOutage(begun.after(latestOutage)),
-                        next.revision(),
-                        next.source(),
-                        next.verdicts(),
-                        next.closed());
+        current = next == null ? null : followingLatestOutage(next);
+    }
+
+    private SharedIncident followingLatestOutage(SharedIncident next) {
+        Outage begun = SharedOutage.openIn(next.incident());
+        if (begun == null || latestOutage == null || latestOutage.open()) {
+            return next;
+        }
+        return new SharedIncident(
+                next.incident().withOutage(begun.after(latestOutage)),
+                next.revision(),
+                next.source(),
+                next.verdicts(),
+                next.closed());
     }
 
     private void rememberOutage() {

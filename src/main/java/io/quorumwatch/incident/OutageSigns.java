@@ -10,9 +10,6 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Service;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What one evaluation shows of an outage. Health and verdicts arrive separately, so either is enough.
@@ -24,11 +21,6 @@ import java.util.stream.Stream;
 record OutageSigns(boolean present, boolean proven, boolean paged) {
 
     static final OutageSigns PAGING = new OutageSigns(true, true, true);
-
-    private static final Set<String> FAILING_SERVICE = Stream.of(Service.Reason.values())
-            .filter(reason -> new Service(reason, null).fails())
-            .map(Service.Reason::word)
-            .collect(Collectors.toUnmodifiableSet());
 
     static OutageSigns of(ClusterState state, Readiness readiness, List<Verdict> firing, Instant now) {
         WatchPlan plan = state.plan();
@@ -42,7 +34,7 @@ record OutageSigns(boolean present, boolean proven, boolean paged) {
                 .filter(each -> each.firing() && each.severity().pages() && !each.recovering())
                 .filter(each -> policy.addsOutage(each) || explainsOutage(each, plan, service, !reasons.isEmpty()))
                 .toList();
-        boolean proven = reasons.stream().anyMatch(FAILING_SERVICE::contains)
+        boolean proven = reasons.stream().anyMatch(Service::isFailure)
                 || firing.stream()
                         .map(Verdict::condition)
                         .anyMatch(key -> policy.meansOutage(key) && reasons.contains(key))

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.FirstRound;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.VerdictUpdate.Kind;
 import java.time.Instant;

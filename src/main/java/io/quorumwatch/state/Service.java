@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Word;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,5 +73,11 @@ public record Service(@Nullable Reason reason, @Nullable Instant since) {
     /** {@code serving}, {@code not-serving} or {@code unknown}. */
     public String state() {
         return serves() ? Serving.SERVING : fails() ? "not-serving" : "unknown";
+    }
+
+    /** Whether this reason of a health component is that of a service that {@link #fails}. */
+    public static boolean isFailure(@Nullable String reason) {
+        return Stream.of(Reason.values())
+                .anyMatch(each -> each.word().equals(reason) && new Service(each, null).fails());
     }
 }

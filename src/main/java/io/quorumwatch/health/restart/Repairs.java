@@ -36,6 +36,10 @@ record Repairs(
                 .findFirst();
     }
 
+    boolean isNeededFor(Fault fault) {
+        return needed().filter(repair -> repair.fault() == fault).isPresent();
+    }
+
     /** Whether the member presented an expired certificate to the latest client check. */
     boolean presentsExpiredCertificate() {
         return target.checks().stream().anyMatch(check -> check.fault() == ClientCheck.Fault.CERTIFICATE_EXPIRED);

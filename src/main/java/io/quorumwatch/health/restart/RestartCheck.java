@@ -174,9 +174,7 @@ final class RestartCheck {
     }
 
     private boolean repairsOutage() {
-        return repairs.needed()
-                .filter(repair -> repair.fault() == RestartPolicy.Fault.CERTIFICATE_EXPIRED)
-                .isPresent();
+        return repairs.isNeededFor(RestartPolicy.Fault.CERTIFICATE_EXPIRED);
     }
 
     private Optional<RestartAdvice> checkRefusals(Stream<RestartPolicy.Refusal> refusals) {
@@ -235,9 +233,7 @@ final class RestartCheck {
         if (repairs.presentsExpiredCertificate()) {
             warnings.add("Renew the certificates of all members first: the agent cannot see their files.");
         }
-        if (repairs.needed()
-                .filter(repair -> repair.fault() == RestartPolicy.Fault.MISCONFIGURED)
-                .isPresent()) {
+        if (repairs.isNeededFor(RestartPolicy.Fault.MISCONFIGURED)) {
             warnings.add(
                     "Restart it only to undo or correct a change, and keep its data. If it is still loading that, let it finish.");
         }

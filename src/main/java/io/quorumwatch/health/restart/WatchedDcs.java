@@ -4,7 +4,6 @@ import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.state.Service;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a step can say of a DCS. In a fleet, restart advice also knows one that other agents watch, so that raises no doubt here. */
@@ -20,9 +19,6 @@ public record WatchedDcs(HealthReport report) implements DcsHealth {
     @Override
     public boolean isDown(String cluster) {
         ComponentHealth service = report.components().get(cluster + "/service");
-        return service != null
-                && Stream.of(Service.Reason.values())
-                        .anyMatch(
-                                reason -> reason.word().equals(service.reason()) && new Service(reason, null).fails());
+        return service != null && Service.isFailure(service.reason());
     }
 }

@@ -69,19 +69,19 @@ public final class MessageComposer {
                             : "");
             sentences.add(incident.resolution() == Resolution.REMOVED ? "" : pastFaults());
         } else {
-            sentences.add(title(impact(true), mainFault()) + ".");
+            String fault = mainFault();
+            sentences.add(title(impact(true), fault) + ".");
             sentences.add(also(otherFaults()));
             sentences.addAll(context(""));
             Stream.concat(observations.unexplained().stream(), Stream.of(seen.error(), seen.failure()))
-                    .filter(clause -> !clause.equals(mainFault()))
+                    .filter(clause -> !clause.equals(fault))
                     .map(Prose::sentence)
                     .forEach(sentences::add);
             // The agent's own incidents have no impact, and their conditions are their causes.
             boolean ownCause = incident.impact() == null
                     && !urgent.guessed()
                     && !urgent.cause().equals(RankedCause.UNKNOWN);
-            sentences.add(
-                    ownCause || summary.leadsWithCause() || mainFault().isEmpty() ? "" : "The cause is not proven.");
+            sentences.add(ownCause || summary.leadsWithCause() || fault.isEmpty() ? "" : "The cause is not proven.");
             summary.guess().map(MessageComposer::asGuess).ifPresent(sentences::add);
         }
         sentences.add(summary.cause().proven() ? "" : Prose.sentence(seen.restarts()));

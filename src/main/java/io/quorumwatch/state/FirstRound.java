@@ -1,6 +1,5 @@
-package io.quorumwatch.judge;
+package io.quorumwatch.state;
 
-import io.quorumwatch.state.ClusterState;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -8,7 +7,7 @@ import java.util.Set;
  * Holds back the evaluation of a new cluster until each voter has been scraped. Before that, nearly every result would be unknown, and
  * would be replaced a moment later.
  */
-final class FirstRound {
+public final class FirstRound {
 
     /** A cluster that is not scraped at all is evaluated after a minute. */
     private static final int MAX_SKIPPED_HEARTBEATS = 12;
@@ -17,14 +16,14 @@ final class FirstRound {
     private int skippedHeartbeats;
 
     /** A failed scrape ends the wait, and so does a member's second one. */
-    boolean endsWith(ClusterState state) {
+    public boolean endsWith(ClusterState state) {
         return areVotersScraped(state)
                 || !state.reading().seen()
                 || !scraped.add(state.reading().member());
     }
 
     /** Once the round has begun, the next heartbeat is its timeout. */
-    boolean endsAtHeartbeat() {
+    public boolean endsAtHeartbeat() {
         return !scraped.isEmpty() || ++skippedHeartbeats > MAX_SKIPPED_HEARTBEATS;
     }
 
