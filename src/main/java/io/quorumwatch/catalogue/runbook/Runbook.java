@@ -100,6 +100,11 @@ public final class Runbook {
         return dataAtRisk.contains(condition);
     }
 
+    /** Whether a member that was stopped for this cause must not simply be started again. */
+    public boolean keepsStopped(String cause) {
+        return remedies().containsKey(cause + STOPPED);
+    }
+
     /** Whether a fault of one member can produce the condition on another. */
     public boolean isShared(String condition) {
         return sharedSymptoms.containsKey(condition);

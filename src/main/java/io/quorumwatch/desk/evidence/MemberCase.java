@@ -28,6 +28,7 @@ public final class MemberCase {
     private final LogWitness log = new LogWitness();
     private boolean loggedUpBeforeScrape;
     private boolean seenByEarlierAgent;
+    private boolean fenced;
 
     /** Since when an earlier agent saw it refuse connections; null once a scrape has had another result. */
     private @Nullable Instant refusingSince;
@@ -44,6 +45,7 @@ public final class MemberCase {
 
     /** Relates the log to a scrape that the history already contains. */
     void scraped(MemberReading reading) {
+        fenced &= !reading.seen();
         if (refusingSince != null && !gone()) {
             refusingSince = null;
         }
@@ -81,6 +83,16 @@ public final class MemberCase {
                 history.refusals().add(event.at(), event.member());
             default -> {}
         }
+    }
+
+    /** Records that it was stopped for a fault that a plain start would bring back. That holds until it responds again. */
+    public void markFenced() {
+        fenced = true;
+    }
+
+    /** Whether no step may simply start it. A member that last ran as a cluster of its own would do so again. */
+    public boolean isFenced() {
+        return fenced || observed().signals().isTrue("alone");
     }
 
     public MemberHistory history() {

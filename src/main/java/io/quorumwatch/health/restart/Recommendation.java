@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
@@ -57,9 +58,11 @@ final class Recommendation {
 
     /** Whether the cluster already does not serve, and no other voter is away, so that members restart one at a time. */
     boolean allowsRepair(RestartPolicy.Repair repair, RestartConditions conditions) {
+        boolean mayBoot = repair.despite().contains(Condition.MEMBER_BOOTING.key());
         return causes.stream().anyMatch(cause -> cause.cause().equals(repair.cause()))
                 && (state.service(now).fails() || conditions.roundsAreStalled())
-                && quorum.voters().stream().allMatch(voter -> voter.up() && quorum.role(voter) != MemberState.BOOTING);
+                && quorum.voters().stream()
+                        .allMatch(voter -> voter.up() && (mayBoot || quorum.role(voter) != MemberState.BOOTING));
     }
 
     /**
@@ -67,12 +70,14 @@ final class Recommendation {
      * step of a planned change, and restarting the target would spread it.
      */
     Optional<String> voterThatStoppedRounds(RestartConditions conditions) {
-        if (!quorum.targetIsInMajority() || target.current(Signal.ROUNDS_FINALIZED) == 0) {
+        if (!quorum.isInMajority(target) || target.current(Signal.ROUNDS_FINALIZED) == 0) {
             return Optional.empty();
         }
         Duration window = state.plan().terms().roundStallLimit().multipliedBy(2);
-        List<String> suspects =
-                quorum.unreliable().stream().map(ObservedMember::name).toList();
+        List<String> suspects = quorum.unreliable().stream()
+                .filter(voter -> !voter.up() || !quorum.isInMajority(voter))
+                .map(ObservedMember::name)
+                .toList();
         return conditions.roundsStalledSince().stream()
                 .flatMap(since -> state.picture(now).changesSince(since.minus(window)).stream()
                         .filter(change -> !change.at().isAfter(since)))

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
@@ -107,9 +108,7 @@ final class RestartCheck {
 
     /** Empty unless a step recommends the restart, and it leaves a majority or is a repair that the profile declares. */
     private Optional<RestartAdvice> checkRecommendation() {
-        List<RestartPolicy.Repair> allowed = policy.repairs().stream()
-                .filter(repair -> recommendation.allowsRepair(repair, conditions))
-                .toList();
+        List<RestartPolicy.Repair> allowed = recommendedRepairs();
         if (recommendation.causes().isEmpty() || (allowed.isEmpty() && !recommendation.leavesMajority())) {
             return Optional.empty();
         }
@@ -125,10 +124,37 @@ final class RestartCheck {
                         Reason.RECOMMENDED, List.of(), text.recommended(recommendation.causes(), allowed.isEmpty()))));
     }
 
+    private List<RestartPolicy.Repair> recommendedRepairs() {
+        return policy.repairs().stream()
+                .filter(repair -> recommendation.allowsRepair(repair, conditions))
+                .toList();
+    }
+
     /** Empty if the restart is safe. */
     Optional<RestartObstacle> obstacle() {
         RestartAdvice advice = advise(Instant.MIN);
-        return advice.safe() ? Optional.empty() : Optional.of(RestartObstacle.of(advice, target, quorum, state));
+        return advice.safe()
+                ? Optional.empty()
+                : Optional.of(RestartObstacle.of(advice, target, awaitedVoters(), quorum, state));
+    }
+
+    /** The voters whose recovery can end a refusal. A repair needs no quorum, and so waits for none. */
+    private List<ObservedMember> awaitedVoters() {
+        boolean isRepair = repairs.needed().isPresent() || !recommendedRepairs().isEmpty();
+        return quorum.mayVote(target) && !isRepair
+                ? quorum.unreliable().stream().filter(voter -> !isFenced(voter)).toList()
+                : List.of();
+    }
+
+    /** Whether a plain start would bring back the fault for which the member was stopped. */
+    private boolean isFenced(ObservedMember member) {
+        Runbook runbook = Runbook.of(state.plan().catalogue());
+        return !member.up()
+                && causes.stream()
+                        .anyMatch(cause -> cause.proven()
+                                && !cause.recovered()
+                                && cause.subjects().contains(member.name())
+                                && runbook.keepsStopped(cause.cause()));
     }
 
     private Optional<RestartAdvice> checkAddress() {
@@ -163,6 +189,9 @@ final class RestartCheck {
         }
         if (!quorum.targetIsDown() || isStale(target, notBefore)) {
             return Optional.empty();
+        }
+        if (isFenced(target)) {
+            return Optional.of(advice(Reason.ALREADY_DOWN, List.of(), text.fenced()));
         }
         return Optional.of(quorum.mayVote(target) ? advice(Reason.ALREADY_DOWN, List.of()) : nonVoter());
     }

@@ -13,7 +13,12 @@ public record RestartObstacle(String member, String text, List<Action> actions) 
     /** How every caveat starts, also in earlier releases. */
     public static final String PREFIX = "`quorumwatch safe-to-restart` refuses to restart ";
 
-    static RestartObstacle of(RestartAdvice refusal, ObservedMember target, RestartQuorum quorum, ClusterState state) {
+    static RestartObstacle of(
+            RestartAdvice refusal,
+            ObservedMember target,
+            List<ObservedMember> needed,
+            RestartQuorum quorum,
+            ClusterState state) {
         String name = target.name();
         return switch (refusal.reason()) {
             case PROFILE_CONSTRAINT,
@@ -39,13 +44,14 @@ public record RestartObstacle(String member, String text, List<Action> actions) 
                         "First check the process of " + name + ". If it is stopped, starting it is safe.",
                         List.of(name),
                         Aspect.PROCESS);
-            default -> ofClusterHealth(target, quorum, state.plan().watched());
+            default -> ofClusterHealth(target, needed, quorum, state.plan().watched());
         };
     }
 
-    private static RestartObstacle ofClusterHealth(ObservedMember target, RestartQuorum quorum, String cluster) {
+    private static RestartObstacle ofClusterHealth(
+            ObservedMember target, List<ObservedMember> needed, RestartQuorum quorum, String cluster) {
         String name = target.name();
-        List<ObservedMember> needed = quorum.mayVote(target) ? quorum.unreliable() : List.of();
+
         List<String> stopped = needed.stream()
                 .filter(ObservedMember::stopped)
                 .map(ObservedMember::name)
@@ -65,7 +71,7 @@ public record RestartObstacle(String member, String text, List<Action> actions) 
                     Aspect.LOG,
                     Aspect.NETWORK);
         }
-        String text = quorum.mayVote(target) && quorum.remaining() < quorum.majority()
+        String text = quorum.mayVote(target) && quorum.unreliable().isEmpty() && quorum.remaining() < quorum.majority()
                 ? "First plan for an interruption, because no connected majority is known to remain without " + name
                         + "."
                 : "First run `quorumwatch safe-to-restart " + cluster + " " + name

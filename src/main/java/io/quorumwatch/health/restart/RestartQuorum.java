@@ -116,9 +116,9 @@ final class RestartQuorum {
                 .toList();
     }
 
-    /** Whether the target is linked to enough voters to form a majority with them. */
-    boolean targetIsInMajority() {
-        return linkCount(target) + 1 >= majority();
+    /** Whether the member is linked to enough voters to form a majority with them. */
+    boolean isInMajority(ObservedMember member) {
+        return linkCount(member) + 1 >= majority();
     }
 
     /** How many of {@link #serving()} certainly vote and are connected to a majority. */

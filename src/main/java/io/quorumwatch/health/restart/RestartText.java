@@ -97,6 +97,12 @@ final class RestartText {
                 + explain(Reason.TOLERATED, List.of());
     }
 
+    String fenced() {
+        return target.name()
+                + " is not running. Do not start it as it is, because its fault would return: follow `quorumwatch explain "
+                + state.plan().watched() + "`.";
+    }
+
     String spreads(String changed) {
         return target.name() + " is in the majority that served until " + changed
                 + " restarted, and the agent cannot tell whether that change is intended. If it is, continue without approval. If not, undo it on "

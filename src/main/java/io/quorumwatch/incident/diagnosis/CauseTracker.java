@@ -3,11 +3,13 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartGate;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
@@ -126,6 +128,9 @@ public final class CauseTracker {
 
     /** Applies the present evidence, and returns the causes that compete for the conditions. */
     private List<TrackedCause> update(List<Verdict> firing, DcsHealth dcs, Instant now) {
+        file.members().stream()
+                .filter(member -> isFencing(new CauseId(Cause.MEMBER_STOPPED, member.name())))
+                .forEach(MemberCase::markFenced);
         List<Hypothesis> hypotheses = Diagnoses.of(file.plan().catalogue()).consider(file, now, barrier);
         hypotheses.addAll(new DcsDiagnosis(dcs).consider(file, now));
         hypotheses.removeIf(this::contradictsJournal);
@@ -347,7 +352,8 @@ public final class CauseTracker {
         List<TrackedCause> kept =
                 tracked.values().stream().filter(TrackedCause::isKept).toList();
         List<TrackedCause> ordered = kept.stream()
-                .sorted(Comparator.comparingInt((TrackedCause cause) -> -cause.weight())
+                .sorted(Comparator.comparing((TrackedCause cause) -> isBesideOutage(cause, kept))
+                        .thenComparingInt(cause -> -cause.weight())
                         .thenComparing(TrackedCause.rootFirst(kept)))
                 .toList();
         List<TrackedCause> causes = ordered.stream().anyMatch(TrackedCause::isEstablished)
@@ -359,6 +365,16 @@ public final class CauseTracker {
         TrackedCause unknown =
                 tracked.getOrDefault(CauseId.UNKNOWN, nothingKnown(now).tracked());
         return new CauseReport(file, RestartGate.open(), now).resolved(causes.isEmpty() ? List.of(unknown) : causes);
+    }
+
+    /** A resolution gives its first cause as that of the downtime, so that must be able to stop service. */
+    private boolean isBesideOutage(TrackedCause cause, List<TrackedCause> all) {
+        Topic outage = new Topic(Condition.CLUSTER_NOT_READY.key(), null);
+        return !cause.topics().contains(outage)
+                && !graph.canStopService(cause.id().cause())
+                && all.stream()
+                        .anyMatch(other ->
+                                other.best().isProven() && other.topics().contains(outage));
     }
 
     /** Whether it was over before a worse fault of its kind began, with whose members it would be reported. */

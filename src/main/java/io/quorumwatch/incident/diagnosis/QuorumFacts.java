@@ -47,7 +47,7 @@ final class QuorumFacts {
         Quorum quorum = picture.quorum();
         Voters voters = quorum.voters();
         List<String> stopped = stopped(voters.configured()).stream()
-                .filter(name -> !ranAlone(name, file))
+                .filter(name -> !isFenced(name, file))
                 .toList();
         String last = picture.leadership().last();
         boolean allStopped =
@@ -76,10 +76,9 @@ final class QuorumFacts {
                 : step;
     }
 
-    /** A member that last ran as a cluster of its own would do so again, and add no vote. */
-    private static boolean ranAlone(String name, CaseFile file) {
+    private static boolean isFenced(String name, CaseFile file) {
         MemberCase member = file.member(name);
-        return member != null && member.history().observed().signals().isTrue("alone");
+        return member != null && member.isFenced();
     }
 
     private static Step needing(Step step, String detail, int count, List<String> stopped, CaseFile file) {

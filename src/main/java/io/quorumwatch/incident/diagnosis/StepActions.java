@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Action;
+import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.runbook.ActionSpec;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Restarts;
@@ -11,7 +12,6 @@ import io.quorumwatch.state.Link;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,7 +62,8 @@ record StepActions(CaseFile file, Step step, String member) {
             case LEADER -> file.leaders().stream();
             case VOTERS, ANY -> voters().map(MemberCase::name);
             case ALL -> file.members().stream().map(MemberCase::name);
-            case ABSENT -> voters().filter(voter -> !voter.answers()).map(MemberCase::name);
+            case ABSENT ->
+                voters().filter(voter -> !voter.answers() && !voter.isFenced()).map(MemberCase::name);
             case NEEDED -> detail(QuorumFacts.MEMBERS);
             case NONE -> Stream.empty();
         };
@@ -86,8 +87,6 @@ record StepActions(CaseFile file, Step step, String member) {
 
     /** Only for a user's remedy that has no actions. */
     private Stream<String> namedIn(String text) {
-        return members(ActionSpec.Group.ALL)
-                .filter(name -> text.contains(name)
-                        && text.matches("(?s).*(?<![\\w-])" + Pattern.quote(name) + "(?![\\w-]).*"));
+        return members(ActionSpec.Group.ALL).filter(name -> Prose.mentions(text, name));
     }
 }

@@ -164,7 +164,10 @@ final class StepRenderer {
                     .map(MemberReading::identity)
                     .ifPresent(id -> details.put("identity", id));
         }
-        String text = new StepTemplate(file.plan(), member, leader, details).render(step.remedy(), remedy.template());
+        // A step must not send the reader to the link between a member and itself.
+        boolean namesItself = member.name().equals(leader) && remedy.template().contains("{member}");
+        String text = new StepTemplate(file.plan(), member, namesItself ? null : leader, details)
+                .render(step.remedy(), remedy.template());
         return new StepActions(file, step, member.name()).of(remedy, text);
     }
 }

@@ -204,7 +204,7 @@ final class TrackedCause {
                 && best.isProven()
                 && endedAt == null
                 && isSilent()
-                && file.runbook().remedies().containsKey(id().cause() + Runbook.STOPPED);
+                && file.runbook().keepsStopped(id().cause());
     }
 
     private boolean isSilent() {

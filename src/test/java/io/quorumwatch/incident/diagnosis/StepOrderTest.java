@@ -7,11 +7,16 @@ import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.health.restart.DcsHealth;
+import io.quorumwatch.health.restart.RestartGate;
+import io.quorumwatch.health.restart.RestartObstacle;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.MessageComposer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The choice of a step in modelled clusters. */
 class StepOrderTest {
@@ -71,16 +76,55 @@ class StepOrderTest {
 
     @Test
     void aFencedServerStaysStoppedAfterItsConditionHasCleared() {
+        assertThat(step(withFencedServer()).actions())
+                .extracting(Action::command)
+                .containsExactly("backup");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFencedServerIsNoChoiceForTheQuorum(boolean agentRestarts) {
+        Case cluster = withFencedServer();
+        if (agentRestarts) {
+            cluster.agentRestarts().passes(30);
+        }
+        cluster.refuses("m2")
+                .leads()
+                .bonds(0, "m1")
+                .passes(30)
+                .firesFor("m2", "member-down")
+                .fires("quorum-lost");
+
+        assertThat(cluster.ledger.evaluate(cluster.now()).causes().stream()
+                        .flatMap(cause -> cause.firstStep().actions().stream()))
+                .filteredOn(action -> action.kind() == Action.Kind.START)
+                .flatExtracting(Action::members)
+                .containsOnly("m2");
+    }
+
+    @Test
+    void aRefusedRestartDoesNotWaitForAFencedServer() {
+        Case cluster = withFencedServer();
+        RestartGate gate = RestartGate.of(
+                cluster.state(),
+                cluster.file().verdicts()::all,
+                cluster.ledger.evaluate(cluster.now()).causes(),
+                DcsHealth.UNKNOWN,
+                cluster.now());
+
+        RestartObstacle obstacle = gate.firstObstacle(List.of(List.of("m2"))).orElseThrow();
+
+        assertThat(obstacle.text()).doesNotContain("m3");
+    }
+
+    private static Case withFencedServer() {
         Case cluster = Case.of("consul", 3).fires("own-cluster", "m3", Severity.PAGE, Map.of());
         assertThat(step(cluster).actions()).containsExactly(Action.of(Action.Kind.STOP, List.of("m3")));
-
-        cluster.refuses("m3")
+        return cluster.refuses("m3")
                 .passes(5)
                 .firesFor("m3", "member-down")
                 .calms("own-cluster", "m3")
                 .passes(120);
-
-        assertThat(step(cluster).actions()).extracting(Action::command).containsExactly("backup");
     }
 
     private static FirstStep step(Case cluster) {
